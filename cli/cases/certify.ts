@@ -41,6 +41,7 @@ interface Search extends Omit<Options, 'time'> {
   readonly timeLimitMs: number | undefined;
   readonly afterViolationMs: number | undefined;
   readonly isBrief: boolean | undefined;
+  readonly generatedShare: number | undefined;
   readonly isTimeUsual: boolean | undefined;
 }
 
@@ -100,6 +101,7 @@ function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven
   const isBrief = target.isUsuallyBrief && !isGiven('runs') && !isGiven('shrink');
   return {
     runs: isGiven('runs') ? runs : Math.min(target.usualRuns ?? runs, UNLIMITED_RUNS),
+    generatedShare: isGiven('runs') ? undefined : target.usualGeneratedShare,
     shrink: isGiven('shrink') ? shrink : (target.usualShrink ?? shrink),
     time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
     afterViolationMs: isBrief && time === undefined ? target.usualAfterViolationMs : undefined,
@@ -131,6 +133,7 @@ async function search(given: Search, session: Session, context: Context): Promis
   const searching = searchAfter(earlier, opened, {
     ...{ seed, runs, shrinkExecutions, timeLimitMs, bail, shard, baseline, signal: session.signal },
     isBrief: given.isBrief,
+    generatedShare: given.generatedShare,
     isTimeUsual: given.isTimeUsual,
     afterViolationMs: given.afterViolationMs,
     onCase: follower.begin,
@@ -146,21 +149,30 @@ async function search(given: Search, session: Session, context: Context): Promis
     .finally(follower.end);
 }
 
+function scenarioNames(goals: OpenCaseTarget['goals'] = []): readonly string[] {
+  const runnable = goals.filter(({ obstacle }) => obstacle === undefined);
+  return [...new Set(runnable.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+}
+
 function list(target: OpenCaseTarget, { format }: Options, context: Context): number {
-  const { notChecked = [], goals = [] } = target;
+  const { notChecked = [] } = target;
   const properties = target.properties.map(({ id, title }) => ({ id, title }));
   const rows = [
     ...properties.map(({ id, title }) => [id, title]),
     ...notChecked.map(({ id, reason }) => [id, `not checked: ${reason}`]),
   ];
-  const runnable = goals.filter(({ obstacle }) => obstacle === undefined);
-  const scenarios = [...new Set(runnable.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+  const scenarios = scenarioNames(target.goals);
+  const onRequest = scenarioNames(target.onRequest);
   const document = {
     properties,
     ...(notChecked.length > 0 && { notChecked }),
-    ...(scenarios.length > 0 && { scenarios }),
+    ...(scenarios.length > 0 && { scenarios: [...scenarios, ...onRequest] }),
+    ...(onRequest.length > 0 && { onRequest }),
   };
-  const scenarioList = scenarios.length > 0 ? [listText('fixed scenarios:', scenarios)] : [];
+  const scenarioList = [
+    ...(scenarios.length > 0 ? [listText('fixed scenarios:', scenarios)] : []),
+    ...(onRequest.length > 0 ? [listText('fixed scenarios that run only with --scenario:', onRequest)] : []),
+  ];
   print(context, format, document, () => [alignedTable(['property', 'promise'], rows), ...scenarioList].join('\n\n'));
   return exits.conforms;
 }

@@ -34,11 +34,13 @@ export async function generateCases(entry: CaseTargetEntry, command: Command, io
   const numRuns = isGiven('runs') ? options.runs : USUAL_RUNS;
   if (numRuns > MOST_RUNS) throw new UsageError(`--runs may be at most ${MOST_RUNS} here, since each is a file`);
   const choices = Object.fromEntries((kind.options ?? []).filter(isGiven).map((key) => [key, options[key]]));
-  const { goals = [], arbitrary } = await withSession(kind, ({ open }) =>
-    open(nameAfterScheme(target, entry), { ...choices, purpose: 'list' }),
-  );
+  const {
+    goals = [],
+    onRequest = [],
+    arbitrary,
+  } = await withSession(kind, ({ open }) => open(nameAfterScheme(target, entry), { ...choices, purpose: 'list' }));
   const cases = [
-    ...goals.flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : [])),
+    ...[...goals, ...onRequest].flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : [])),
     ...sample(arbitrary, { seed, numRuns }).map((scenario, nth) => ({
       name: `seed ${seed} case ${nth + 1}`,
       scenario,

@@ -17,6 +17,8 @@ export interface Position {
 export interface JobPlan {
   /** Of all shards together. May be infinite. */
   readonly count: number;
+  /** Whether a further job begins although `count` have. */
+  readonly goesOn?: () => boolean;
   readonly shard?: Shard | undefined;
   /** How many run at a time; 1 when absent. */
   readonly lanes?: number;
@@ -44,7 +46,7 @@ export async function runJobs(plan: JobPlan, budget: Budget, work: (number: numb
   for (; isApart(next); next += shard.count) open.add(next);
   function* numbers(): Generator<number> {
     yield* [...open].filter((number) => !isApart(number));
-    while (next < plan.count && !budget.isSearchOver) {
+    while ((next < plan.count || plan.goesOn?.() === true) && !budget.isSearchOver) {
       open.add(next);
       next += shard.count;
       yield next - shard.count;

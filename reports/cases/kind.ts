@@ -98,6 +98,10 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly histories?: readonly string[];
   /** How many cases are generated without `--runs`. */
   readonly usualRuns?: number;
+  /** Without `--runs`, further cases are generated until they have had this share of the time. */
+  readonly usualGeneratedShare?: number | undefined;
+  /** The goals whose cases run only if the user names them. */
+  readonly onRequest?: CaseTarget<Case, Run, F>['goals'];
   /** The default of `--shrink`. */
   readonly usualShrink?: number;
   /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. Its usual time limit then drops only extra cases. */

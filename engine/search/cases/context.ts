@@ -19,6 +19,8 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly seed: number;
   /** How many cases all shards generate together. May be 0, or infinite with a time limit. */
   readonly runs: number;
+  /** Further cases are generated until the generated ones have had this share of the search's time, unless it has shards. */
+  readonly generatedShare?: number | undefined;
   /** How many runs it may cost to shrink one finding. */
   readonly shrinkExecutions: number;
   /** For the whole search, shrinking included. */

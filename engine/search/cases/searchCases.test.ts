@@ -376,6 +376,19 @@ describe('where each run takes ten seconds', () => {
     expect(names).toEqual(cases.map(({ name }) => name));
   });
 
+  test('generated cases go on until they have had their share of the time', async () => {
+    const goals = Array.from({ length: 30 }, (_, number) => ({
+      situation: 'zero was stored',
+      decides: ['P-1'],
+      isOptional: true,
+      cases: [{ name: `${number}`, scenario: [number] }],
+    }));
+    const runsWith = async (runs: number, timeLimitMs?: number) =>
+      (await searched({ ...slow(sound).target, goals }, { runs, generatedShare: 0.25, timeLimitMs })).runs;
+    expect([await runsWith(2), await runsWith(15), await runsWith(0)]).toEqual([10, 15, 0]);
+    expect(await runsWith(2, 350_000)).toBeLessThan(10);
+  });
+
   test('bail leaves half a minute for shrinking', async () => {
     const { target } = slow(failingIf(hasLarge));
     expect(await searched(target, { bail: true, stored: [[1, 99, 2, 3]] })).toMatchObject({

@@ -3,8 +3,10 @@ import { sample } from '../../../properties/fastCheck.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
 import type { Workload } from '../interfaces.ts';
 import { isFirstShard } from '../jobs.ts';
+import { isOver } from '../pacing/timeLimit.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext, CaseOptions, CasePlace } from './context.ts';
+import { GeneratedShare } from './generatedShare.ts';
 import {
   type CaseGoalResult,
   type CaseResult,
@@ -50,20 +52,27 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   };
   const placeOf = numbering(context);
   const lanes = Math.min(...[target, options.baseline ?? target].map((each) => each.lanes ?? 1));
+  const share = new GeneratedShare(shard === undefined && runs > 0 ? (options.generatedShare ?? 0) : 0, lanes);
+  const goesOn = (): boolean => share.isShort && !hasViolation(context.result) && !isOver(context.budget.extraEndMs);
   return {
     fixedParts: () => new FixedCases(context, placeOf).parts(),
-    jobs: { count: Math.ceil(runs / size), shard, lanes },
+    jobs: { count: Math.ceil(runs / size), shard, lanes, goesOn },
     job(job) {
       if (hasSeenEnough(options, context.result)) return [];
-      return [[{ cases: generate(job), run: job * size + 1, place: placeOf(`random scenario ${job + 1}`) }]];
+      const place = placeOf(`random scenario ${job + 1}`);
+      return [[{ cases: generate(job), run: job * size + 1, place, onChecked: share.begin() }]];
     },
   };
 }
 
 type Extent = Pick<CaseOptions<never, never>, 'runs' | 'shard' | 'isBrief' | 'isTimeUsual' | 'skipsGoals'>;
 
-function hasSeenEnough({ isBrief }: Extent, { findings }: CaseResult): boolean {
-  return isBrief === true && findings.some(({ status }) => status === 'violation');
+function hasViolation({ findings }: CaseResult): boolean {
+  return findings.some(({ status }) => status === 'violation');
+}
+
+function hasSeenEnough({ isBrief }: Extent, result: CaseResult): boolean {
+  return isBrief === true && hasViolation(result);
 }
 
 function generatedCount({ runs, shard = { index: 1, count: 1 } }: Extent): number {
@@ -92,7 +101,8 @@ function numbering<Case, Run, F extends CaseFailure>({ target, options }: CaseCo
   return (name, planned) => {
     if (planned === undefined) generated += 1;
     else begun.add(planned);
-    return { name, number: begun.size + generated, total };
+    const number = begun.size + generated;
+    return { name, number, total: number > total ? Number.POSITIVE_INFINITY : total };
   };
 }
 
@@ -208,11 +218,13 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     return missed;
   }
 
-  /** Extra cases leave the generated ones the time that those are likely to need, but at most half of all. */
+  /** Extra cases leave the generated ones the time that those are likely to need, or their share, but at most half of all. */
   #hasTimeForExtra(): boolean {
     const { budget, options } = this.#context;
     const meanMs = (performance.now() - this.#beganMs) / Math.max(1, this.#runs.size);
-    const generatedMs = Math.min(options.runs * (meanMs + 1), (options.timeLimitMs ?? 0) / 2);
+    const { runs, generatedShare = 0, timeLimitMs = 0 } = options;
+    const shareMs = runs > 0 ? generatedShare * timeLimitMs : 0;
+    const generatedMs = Math.min(Math.max(runs * (meanMs + 1), shareMs), timeLimitMs / 2);
     return performance.now() + meanMs + generatedMs < budget.extraEndMs;
   }
 

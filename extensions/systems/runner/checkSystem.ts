@@ -29,7 +29,7 @@ export interface SystemOptions extends Selection {
   readonly replayTarget?: string;
   /** 1 when absent. */
   readonly seed?: number;
-  /** How many random scenarios follow the fixed ones. */
+  /** How many random scenarios follow the fixed ones. When absent, those of a store get a quarter of the time. */
   readonly runs?: number;
   /** The most steps of a random scenario. */
   readonly length?: number;
@@ -70,6 +70,7 @@ export async function searchSystem(
     ...options,
     seed,
     ...limits,
+    generatedShare: options.runs === undefined ? target.usualGeneratedShare : undefined,
     isTimeUsual: options.timeLimitMs === undefined,
   });
   return { target, seed, result: await searching.finally(() => target.close?.()) };

@@ -43,6 +43,8 @@ export interface Plan {
   /** What a stored scenario keeps of the selection. */
   readonly scope: Pick<SystemScenario, 'only'>;
   readonly goals: readonly Goal<SystemScenario>[];
+  /** The goals that are left out because they run only if the user names their scenarios. */
+  readonly onRequest: readonly Goal<SystemScenario>[];
 }
 
 /** The selection names something that this kind of system does not have. */
@@ -164,13 +166,22 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
 }
 
 /**
+ * @param wasPlanned whether a stored run has set out to play a scenario that today runs only on request.
  * @throws SelectionError
  * @throws TargetError if a fault was named that the driver or the machine lacks.
  */
-export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selection): Plan {
+export function planFor(
+  kind: AnyKind,
+  driver: SystemDriver,
+  selection: Selection,
+  wasPlanned?: (name: string) => boolean,
+): Plan {
   const { offered, notTried } = faultsFor(kind, driver, selection);
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
-  const allGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
+  const offeredGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
+  const isLeftOut = ({ isOnRequest, scenarios }: AnyGoal): boolean =>
+    isOnRequest === true && !selection.scenarios?.length && !scenarios.some(({ name }) => wasPlanned?.(name));
+  const allGoals = offeredGoals.filter((goal) => !isLeftOut(goal));
   const selected = selectedGoals(allGoals, selection);
   const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
   const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
@@ -190,6 +201,12 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
     new Set(some.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)));
   const selectedNames = namesOf(goals);
   const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ name }) => selectedNames.has(name)));
+  const searchGoals = (some: readonly AnyGoal[]) =>
+    some
+      .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
+      .filter(({ decides }) => decides.length > 0);
+  const onRequest = searchGoals(offeredGoals.filter(isLeftOut));
+  const others = namesOf(skipped).size + onRequest.length;
   return {
     offered,
     properties,
@@ -197,13 +214,9 @@ export function planFor(kind: AnyKind, driver: SystemDriver, selection: Selectio
     notSelected: propertiesOf(kind).filter(
       (each) => !unlisted.includes(each) && (!chosen.includes(each) || isDecidedBy(skipped, each.id)),
     ),
-    notTried: [
-      ...(skipped.length > 0 ? [`${counted(namesOf(skipped).size, 'other fixed scenario')} (see --scenario)`] : []),
-      ...notTried,
-    ],
+    notTried: [...(others > 0 ? [`${counted(others, 'other fixed scenario')} (see --scenario)`] : []), ...notTried],
     scope,
-    goals: goals
-      .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
-      .filter(({ decides }) => decides.length > 0),
+    goals: searchGoals(goals),
+    onRequest,
   };
 }

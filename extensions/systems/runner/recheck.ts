@@ -57,7 +57,7 @@ class Recheck {
     played: ReadonlySet<string>,
   ) {
     const { kind, driver } = promisesIn(header);
-    const today = planFor(kind, driver, header.selection ?? {});
+    const today = planFor(kind, driver, header.selection ?? {}, (name) => wasPlanned(header, played, name));
     // The checkers drop the violations of any other property, so it must not pass.
     const properties = today.properties.filter(({ id }) => header.checked.includes(id));
     const goals = today.goals.filter(

@@ -91,6 +91,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly usualTimeMs = USUAL_TIME_MS;
   readonly usualAfterViolationMs: number | undefined;
   readonly usualRuns: number;
+  readonly usualGeneratedShare: number | undefined;
   readonly source?: string;
   readonly lanes: number;
   readonly version: string | undefined;
@@ -118,6 +119,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     this.#kind = first.kind;
     this.#prepared = prepared(first.kind, first.driver, options);
     this.usualRuns = options.scenarios?.length ? 0 : (first.kind.runs ?? 5);
+    this.usualGeneratedShare = first.kind.generatedShare;
     this.usualAfterViolationMs = first.kind.afterViolationMs;
     if (options.source !== undefined) this.source = options.source;
     this.lanes = options.jobs ?? first.driver.jobs ?? 1;
@@ -185,6 +187,10 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   get goals(): Plan['goals'] {
     return this.plan.goals;
+  }
+
+  get onRequest(): Plan['onRequest'] {
+    return this.plan.onRequest;
   }
 
   get histories(): readonly string[] {

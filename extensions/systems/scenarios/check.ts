@@ -29,6 +29,8 @@ export interface FixedGoal<Driver, S extends Step> {
   readonly isOptional?: boolean;
   /** It is optional, comes after all others, and runs only if there is time. A slow system thus still gets its verdict. */
   readonly isExtra?: boolean;
+  /** It is extra, and runs only if the user names its scenario. */
+  readonly isOnRequest?: boolean;
   /** It gives a main row of the report's table. Such goals run first, the lowest number first, whatever has failed. */
   readonly tableRow?: number;
   /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are not checked. */

@@ -77,6 +77,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   targetsOf?(fault: NamedFault, driver: Driver): readonly string[];
   /** How many random scenarios run unless the user says so; 5 when absent. */
   readonly runs?: number;
+  /** Further ones then run until the random scenarios have had this share of the time. */
+  readonly generatedShare?: number;
   /** How long a run goes on after its first violation unless the user says so; to its end when absent. */
   readonly afterViolationMs?: number | undefined;
   /** The most random steps in one of them; 10 when absent. */

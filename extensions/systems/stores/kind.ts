@@ -49,6 +49,7 @@ export const plain = {
   faults: faultsFor(false),
   // Each failure costs a new cluster and a long wait for what is missing, and cannot change the verdict any more.
   afterViolationMs: 270_000,
+  generatedShare: 0.25,
   dispensable,
   problems: problemsOf,
   goals: (driver, ofChecks) => [...procedureGoals(driver), ...fixedScenarios(driver, ofChecks)],

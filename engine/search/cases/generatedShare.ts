@@ -1,0 +1,26 @@
+/** Measures which share of a search's time its generated cases have had, so that fixed cases do not crowd them out. */
+
+/** Counts the time of all lanes from its construction on. */
+export class GeneratedShare {
+  readonly #beganMs = performance.now();
+  #spentMs = 0;
+
+  /** @param wanted from 0 to less than 1. */
+  constructor(
+    private readonly wanted: number,
+    private readonly lanes: number,
+  ) {}
+
+  /** Whether the generated cases that have ended have had less than the wanted share. */
+  get isShort(): boolean {
+    return this.#spentMs < this.wanted * this.lanes * (performance.now() - this.#beganMs);
+  }
+
+  /** Notes that a generated case begins, and gives the function to call when it has ended. */
+  begin(): () => void {
+    const beganMs = performance.now();
+    return () => {
+      this.#spentMs += performance.now() - beganMs;
+    };
+  }
+}
