@@ -3,8 +3,8 @@
  * certain fault hits a certain role, such as the leader, idle or under load, for the nth time.
  */
 
-import type { Link } from '../../history/events.ts';
 import { pause } from '../memoryCluster.ts';
+import { cutOffBy } from './account.ts';
 import type { GeneratedDriver } from './soundStore.ts';
 
 /** The faults under which a flaw can strike. A power loss and a shutdown also end the process, and so count as a crash too. */
@@ -39,13 +39,6 @@ export interface Condition {
 
 /** How long an empty disk counts as a fault. */
 const REFILL_MS = 3000;
-
-/** The smaller side of a partition: the nodes that have lost most of the others. */
-function sideOf(links: readonly Link[], nodes: readonly string[]): readonly string[] {
-  const lostBy = (node: string) =>
-    nodes.filter((other) => other !== node && links.some((link) => link.includes(node) && link.includes(other)));
-  return nodes.filter((node) => 2 * lostBy(node).length > nodes.length);
-}
 
 /** Watches the calls of a driver. */
 export class Trigger {
@@ -101,7 +94,7 @@ export class Trigger {
       fillDisk: (node, on) => this.#toggle('disk-full', node, on, async () => sound.fillDisk?.(node, on)),
       cutLinks: (links) => {
         this.#end(['partition'], sound.nodes);
-        return this.#during('partition', sideOf(links, sound.nodes), async () => sound.cutLinks?.(links));
+        return this.#during('partition', cutOffBy(links, sound.nodes), async () => sound.cutLinks?.(links));
       },
       cutPower: (nodes) => this.#during('power', nodes, async () => sound.cutPower?.(nodes)),
       damageFile: (node, ...how) => this.#during('corruption', [node], async () => sound.damageFile?.(node, ...how)),

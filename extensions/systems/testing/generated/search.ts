@@ -1,0 +1,50 @@
+/** Runs the kit on a generated store as `certify` does, but lets a test choose the fixed scenarios and watch each run. */
+
+import { type CaseTarget, caseVerdict, type Goal, searchCases } from '../../../../engine/search/index.ts';
+import type { SystemFailure, SystemRun } from '../../runner/outcome.ts';
+import { SystemTarget, USUAL_TIME_MS } from '../../runner/target.ts';
+import type { SystemScenario } from '../../scenarios/kind.ts';
+import { inFakeTime } from '../fakeTime.ts';
+
+/** How a run differs from the default one. */
+export interface Search {
+  readonly seed: number;
+  readonly jobs: number;
+  readonly bail?: boolean;
+  /** Chooses among all goals, which include those that run only on request. */
+  readonly isWanted?: (goal: Goal<SystemScenario>, isOnRequest: boolean) => boolean;
+  readonly hasRandomScenarios: boolean;
+  /** Called at the end of each scenario, also of one that only repeats a finding. */
+  readonly onRun?: (run: SystemRun) => void;
+}
+
+/** Searches on the simulated clock, and shrinks nothing. */
+export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !isOnRequest, ...how }: Search) {
+  return inFakeTime(async () => {
+    const target = await SystemTarget.open(open, { jobs: how.jobs });
+    const { properties, arbitrary, attempts, lanes, sizeOf, withEarlier, goals, onRequest } = target;
+    const watched: CaseTarget<SystemScenario, SystemRun, SystemFailure> = {
+      ...{ properties, arbitrary, attempts, lanes, sizeOf, withEarlier },
+      goals: [...goals.filter((goal) => isWanted(goal, false)), ...onRequest.filter((goal) => isWanted(goal, true))],
+      async run(scenario, options) {
+        const run = await target.run(scenario, options);
+        how.onRun?.(run);
+        return run;
+      },
+      check: (scenario, run) => target.check(scenario, run),
+      finish: () => target.finish(),
+    };
+    const result = await searchCases(watched, {
+      seed: how.seed,
+      bail: how.bail,
+      runs: how.hasRandomScenarios ? target.usualRuns : 0,
+      generatedShare: target.usualGeneratedShare,
+      shrinkExecutions: 0,
+      isBrief: true,
+      timeLimitMs: USUAL_TIME_MS,
+      isTimeUsual: true,
+      afterViolationMs: target.usualAfterViolationMs,
+    }).finally(() => target.close());
+    return { ...result, ...caseVerdict(properties, result) };
+  });
+}
