@@ -52,13 +52,20 @@ export class Scope implements Resource {
   /**
    * Adds a resource to the scope in which the caller runs, if there is one.
    *
-   * @throws Error if that scope is closed: the kit has given up on the driver.
+   * @throws Error if that scope is closed: the kit has given up on the driver. The resource is then closed too.
    */
   static adopt(resource: Resource): void {
     const scope = current.getStore();
     if (scope === undefined) return;
-    if (scope.isClosed) throw new Error('the system has been closed');
+    // A constructor may have handed itself over, and must end first.
+    if (scope.isClosed) void Promise.allSettled([Promise.resolve().then(() => resource.close())]);
+    Scope.expectOpen();
     scope.resources.push(resource);
+  }
+
+  /** @throws Error if the scope in which the caller runs is closed. */
+  static expectOpen(): void {
+    if (current.getStore()?.isClosed) throw new Error('the system has been closed');
   }
 
   /** Gives a test of whether waiting is in vain: the server that the caller has just launched has failed, or else all have. */

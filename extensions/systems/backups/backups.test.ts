@@ -72,7 +72,7 @@ test('a sample of a large job has its last upload, and counts what it leaves out
   const open = () => ({ ...memoryBackups('rolls back blindly', 'many objects', 'controlled'), sweepMs: 1 });
   const { findings, summaries } = await check(open, { bail: true, scenarios: ['in turn, kill', 'in turn, lose'] });
   expect(findings[0]?.failure.message).toContain('lost the answer to request 22');
-  expect(gridFacts(summaries)[0]).toMatch(/kill 4 of 45, overlap 0 of 45/);
+  expect(gridFacts(summaries)[0]).toMatch(/kill 6 of 45, overlap 0 of 45/);
 });
 
 test('the last upload is found by denials alone', { tags: 'long' }, async () => {

@@ -9,8 +9,8 @@ import { NIGHTS } from './goals.ts';
 import { daysToExpiry, monthOf } from './retention.ts';
 import type { WatchedStore } from './store.ts';
 
-/** The most that is spent to let a counter gain a digit. */
-const forCounter = { runs: 100, ms: 240_000 };
+/** The most runs that are spent to let a counter gain a digit. */
+const MOST_RUNS_FOR_COUNTER = 100;
 /** The most nights in a row by which the kit waits for a snapshot to get old. It leaps over the others. */
 const MOST_NIGHTS = 12;
 /** Five days before the end of a year, and two after it. */
@@ -33,8 +33,6 @@ export class Calendar {
   /** Runs the job each night: until it has run so often in all, over the end of a year, and until a snapshot has expired. */
   async nights(until: number): Promise<void> {
     const { driver, repository } = this.store;
-    const beganMs = performance.now();
-    const firstRun = this.#runs.count;
     const firstId = repository.ids.length;
     while (this.#runs.count < until) await this.runAfter(1);
     const hasDates = driver.firstDay !== undefined && !driver.without?.clock;
@@ -44,9 +42,7 @@ export class Calendar {
     for (let night = 0; night < nights; night += 1) await this.runAfter(1);
     // The first snapshot of these nights must be there on its last day, and may go on the next.
     if (keepDays > nights) for (const days of [Math.max(1, keepDays - 1 - nights), 1, 1]) await this.runAfter(days);
-    const isNear = (more = Number.POSITIVE_INFINITY): boolean =>
-      more <= forCounter.runs &&
-      (more * (performance.now() - beganMs)) / (this.#runs.count - firstRun) <= forCounter.ms;
+    const isNear = (more = Number.POSITIVE_INFINITY): boolean => more <= MOST_RUNS_FOR_COUNTER;
     const { ids } = repository;
     while (!hasGainedDigit(ids) && isNear(runsToNextDigit(ids.slice(firstId)))) await this.runAfter(1);
     do await this.runAfter(1);

@@ -8,11 +8,12 @@ import { AsyncResource } from 'node:async_hooks';
 import { Scope } from '../../host/processes/scope.ts';
 import { DriverError, type Run, Stopped, seconds } from '../history/run.ts';
 import { Runs } from './checks/runs.ts';
-import type { Backups } from './driver.ts';
+import type { Backups, FaultName, SourceFault } from './driver.ts';
 import { Interception } from './interception.ts';
 import { observed, type SeenRequest, waits } from './observations.ts';
 import { type BackupStep, type Disturbance, faultNameOf, type Interrupt, isAtPrograms } from './steps.ts';
 import type { WatchedStore } from './store.ts';
+import { notInjected } from './strikes.ts';
 
 /** Lets a job run, and has its store listed. */
 export interface Job {
@@ -63,13 +64,27 @@ export class CalledJob implements Job {
     if (driver.sourceDamage) observed.source.record(run, (await driver.sourceDamage()) ?? '');
     if (driver.unlock && (hit || crash || wasDenied || failure)) await run.attempt('unlock', () => driver.unlock?.());
     await this.store.listAtRest();
+    if (disturbance?.do === 'breakSource') this.#expectEffectOf(disturbance.fault);
+  }
+
+  /** Records that a fault has not struck, which leaves the promises of its scenario without a verdict. */
+  noteNotInjected(fault: FaultName, why: string): void {
+    observed.notInjected.record(this.#run, notInjected(fault, why));
+  }
+
+  /** Only a source that changes can still be saved whole. */
+  #expectEffectOf(fault: SourceFault): void {
+    if (this.runs.latest.wasSpared)
+      this.noteNotInjected(fault, 'it saw no moment at which the job had read only a part');
+    else if (fault !== 'changing' && this.store.repository.hasLatest)
+      this.noteNotInjected(fault, 'the job has saved all of its source nevertheless');
   }
 
   /** Lets all backups get too old while no run comes, and restores one. */
   async restoreLate(): Promise<void> {
     const { retention } = this.store.repository;
     await this.#beginDay(Math.max(IDLE_DAYS, retention.outageDays(this.runs.today)), { do: 'restoreLate' });
-    this.#driver.restoreAgain?.();
+    if (this.#driver.restoreAgain?.() === false) this.noteNotInjected('late-restore', 'no backup was restored');
     await this.store.listAtRest();
   }
 

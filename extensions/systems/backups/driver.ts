@@ -119,8 +119,8 @@ export interface RetentionPromise {
 export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
   renewSource(days: number, fault?: SourceFault): Promise<number>;
-  /** Has the next version, and those after it, differ by these changes. */
-  changeData(changes: readonly Change[]): void;
+  /** Has the next version, and those after it, differ by these changes. Gives false if it still has only its plain data. */
+  changeData(changes: readonly Change[]): unknown;
   /** The kind of source, as a job file names it. */
   readonly source: string;
   /** Whether the user has given data of their own, which the change `sample` adds. */
@@ -141,8 +141,8 @@ export interface JobControls {
   killRun(): Promise<unknown>;
   /** Leaves so many bytes for all that the job writes outside its store. Without a number, there is room again. */
   limitTemporaryFiles(bytes?: number): Promise<unknown>;
-  /** Has the next `list` restore a snapshot, even if nothing has changed. */
-  restoreAgain(): void;
+  /** Has the next `list` restore a snapshot, even if nothing has changed. Gives false if none is due for that. */
+  restoreAgain(): unknown;
   /** The keys or files that the restores of the latest `list` have deleted. */
   deletedByRestores(): readonly string[];
   /** Has the file operations of the next run recorded. */
@@ -199,7 +199,7 @@ export interface Backups
   readonly intervalMs?: number;
   /** Whether a run may start beside another. By default it may if `backup` starts the job by `Processes`. */
   readonly overlaps?: boolean;
-  /** How long each fault is tried at one request after the other, before the rest is left out. */
+  /** How long a sweep goes on beyond the points that it must try. Without it, a sweep tries only those. */
   readonly sweepMs?: number;
   /** What the store holds now, in any order. It must work while requests are denied. */
   list(): Promise<readonly Snapshot[]>;

@@ -163,7 +163,7 @@ function surroundings(driver: Backups): readonly Goal[] {
   const { outageRuns } = new Retention(driver);
   const ofSource = (fault: SourceFault, step: BackupStep): Goal => ({
     properties: ofSnapshots,
-    // A job may read its source in a way that leaves a fault no moment to strike.
+    // The session says so if the fault has not struck.
     situation: situations.faced(fault),
     proof: [situations[fault]],
     scenarios: only(sourceScenarios[fault], step),
@@ -188,7 +188,6 @@ function surroundings(driver: Backups): readonly Goal[] {
     {
       properties: ['SP-3'],
       situation: situations.restore,
-      isExtra: true,
       scenarios: only(describeStep({ do: 'sweepRestore' }), { do: 'sweepRestore' }),
     },
     {
@@ -216,16 +215,15 @@ function sweeps(driver: Backups): readonly Goal[] {
   });
   if (!isIntercepted(driver))
     return storeRequests.map((request) => sweep(`deny ${request}`, { do: 'sweepObjects', request }, true));
-  // Only a run shows whether the job of a driver is a process that the kit can reach, and whether its disk can be recorded.
-  const isOptional = (fault: RequestFault): boolean =>
-    fault === 'power' || ((fault === 'kill' || fault === 'overlap') && !driver.killRun);
+  // Only a run shows whether the job of a driver is a process that the kit can reach.
+  const isOptional = (fault: RequestFault): boolean => (fault === 'kill' || fault === 'overlap') && !driver.killRun;
   const ofJobFiles = [
     sweep('kill', { do: 'sweep', fault: 'kill', times: 2 }, true),
     sweep('overlap', { do: 'sweep', fault: 'overlap', of: 'programs' }, true),
   ];
   return [
     ...sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault))),
-    ...(driver.killRun ? ofJobFiles.map((goal) => ({ ...goal, isExtra: true })) : []),
+    ...(driver.killRun ? ofJobFiles : []),
   ];
 }
 

@@ -104,6 +104,8 @@ export const observed = {
   source: observation('source', words),
   /** The fault of the source has not taken effect in this run. */
   spared: observation('spared', flag, () => 'the fault of the source did not strike'),
+  /** A fault has not struck although the machine allows it, for this reason. */
+  notInjected: observation('notInjected', words, (reason) => reason),
   /** The store has been given a state that a power loss can leave. */
   crash: observation('crash', open<DiskCrash>({ states: natural, text: words }), ({ text }) => text),
   /** The keys or files that restores have deleted, before the listing that follows. */

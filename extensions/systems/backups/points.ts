@@ -1,6 +1,6 @@
 /**
  * Turns the requests that a backup job made in a run without faults into points at which a fault can be injected. It
- * orders the points so that those most likely to show a flaw are tried first, since time may not suffice for all.
+ * orders the points so that those most likely to show a flaw are tried first, since a job with many gets a sample.
  */
 
 import { createHash } from 'node:crypto';
@@ -58,7 +58,7 @@ function faultFor(form: string, sharing: readonly RequestFault[]): RequestFault 
 }
 
 /**
- * The order in which points are tried. Those that are `certain` are tried however slow the job is: the last two, and those
+ * The order in which points are tried. Those that are `certain` are in every sample: the last two, and those
  * where a flaw most likely shows. Then comes the fault's `share` of the forms, then one request of each other form, then a
  * second; changes before reads, and late before early.
  *
@@ -81,6 +81,18 @@ export function byPriority(points: readonly Point[], fault: RequestFault, sharin
     share,
     all: new Set([...certain, ...share, ...forms, ...eachFormFirst(points, ({ like }) => like)]),
   };
+}
+
+/** Up to so many points, a sweep tries all. A tool makes far more file operations than requests for the same work. */
+const ALL_POINTS = { inFolder: 48, inBucket: 20 };
+
+/**
+ * How many tries a sweep must make, however slow the machine is. A job with more points is a tool whose runs take longer
+ * too, so that its sample shrinks until only the points are left that {@link byPriority} demands.
+ */
+export function requiredTries(points: number, storesFiles = false): number {
+  const all = storesFiles ? ALL_POINTS.inFolder : ALL_POINTS.inBucket;
+  return Math.ceil(all * Math.min(1, all / points) ** 1.5);
 }
 
 /**

@@ -8,14 +8,15 @@ import { Stopped } from '../history/run.ts';
 import type { ComparedSnapshot, Interceptor, JobRequest, TriedRestore } from './driver.ts';
 import { formOf } from './interception.ts';
 import { observed } from './observations.ts';
-import { pointsOf } from './points.ts';
+import { pointsOf, requiredTries } from './points.ts';
 import type { FailRestore } from './steps.ts';
 import type { WatchedStore } from './store.ts';
-import { sweepMsOf } from './sweeps.ts';
+import { isRefused } from './strikes.ts';
+import { surplusOf } from './sweeps.ts';
 
 /** A restore may retry for as long as the fault lasts. */
 const FAULT_MS = 3000;
-/** So many points are tried however slow the restore is. */
+/** So many points are tried however many the restore has. */
 const CERTAIN_POINTS = 6;
 
 /** Faults in the restores of a job file. */
@@ -31,10 +32,11 @@ export class RestoreSweeps {
     const seen: JobRequest[] = [];
     await this.#restore((request) => request.serve('pass').then(() => seen.push(request) > 0));
     const points = pointsOf(seen.map((request, nth) => ({ ...request, number: nth + 1 })));
-    const endMs = performance.now() + sweepMsOf(driver, points.length) / 2;
+    const count = Math.max(CERTAIN_POINTS, requiredTries(points.length, true) / 2);
+    const hasTimeForMore = surplusOf(driver);
     // A script more often overlooks a failure when most of the data is there already.
     for (const [nth, { like, at, needsRoom }] of eachFormFirst(points.toReversed(), (point) => point.like).entries()) {
-      if (nth >= CERTAIN_POINTS && performance.now() > endMs) return;
+      if (nth >= count && !hasTimeForMore()) return;
       const step = { do: 'failRestore', fault: needsRoom ? 'full-disk' : 'refuse-retries', like, at } as const;
       observed.standsFor.record(run, [step]);
       await this.interrupt(step);
@@ -45,13 +47,16 @@ export class RestoreSweeps {
     const { run, driver } = this.store;
     let alike = 0;
     let hit: { readonly text: string; readonly endMs: number } | undefined;
-    const result = await this.#restore(async ({ text, needsRoom, serve }) => {
+    let hasStruck = false;
+    const result = await this.#restore(async ({ text, kind, needsRoom, serve }) => {
       if (!hit && formOf(text) === like && ++alike === at) hit = { text, endMs: performance.now() + FAULT_MS };
       const fails = hit && performance.now() < hit.endMs && (fault === 'full-disk' ? needsRoom : text === hit.text);
-      await serve(fails ? (fault === 'full-disk' ? 'fill' : 'refuse') : 'pass');
+      const served = await serve(fails ? (fault === 'full-disk' ? 'fill' : 'refuse') : 'pass');
+      // The store may be a bucket, but the disk of the restore never gives a status of HTTP.
+      hasStruck ||= fails === true && isRefused({ ...served, kind }, served.status < 200);
       return true;
     });
-    if (hit === undefined || result === undefined || this.#newest === undefined) return;
+    if (hit === undefined || !hasStruck || result === undefined || this.#newest === undefined) return;
     const { id, version } = this.#newest;
     for (const edge of ['begins', 'ends'] as const) {
       const text = edge === 'begins' ? run.redact(`${fault} at ${hit.text}`) : 'the fault is over';

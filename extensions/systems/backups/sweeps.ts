@@ -4,26 +4,28 @@
  */
 
 import type { CalledJob } from './calledJob.ts';
+import type { JobRun } from './checks/runs.ts';
 import { type Backups, type RequestFault, requestFaults, type StoreRequest } from './driver.ts';
 import { formOf } from './interception.ts';
 import { observed, type SeenRequest } from './observations.ts';
-import { byPriority, mostTelling, type Point, pointsFor, pointsOf, withoutTimes } from './points.ts';
+import { byPriority, mostTelling, type Point, pointsFor, pointsOf, requiredTries, withoutTimes } from './points.ts';
 import { daysToExpiry } from './retention.ts';
 import { type BackupStep, END, type Interrupt, isOffered, START, type Sweep } from './steps.ts';
 import { nouns } from './stepWords.ts';
 import type { WatchedStore } from './store.ts';
+import { hasStruck } from './strikes.ts';
 
-/** A sweep may take so many times its usual time to meet its share of the forms. A very slow job still gets a verdict. */
-const OVERTIME_FOR_FORMS = 8;
 const MOST_OBJECTS = 100_000;
+/** Each try costs a scheduled job several intervals, so its sweep ends at this object. */
+const MOST_OBJECTS_OF_SCHEDULED = 4;
+/** The recording of a run that was killed may lack its last calls, so a point gets further chances. */
+const RECORDINGS = 3;
 const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 'lose-answer'];
 
-/**
- * How long each fault is tried. A job with few requests gets more time, since that may suffice for all of them.
- * A job that writes to a folder is quick, and has more faults.
- */
-export function sweepMsOf({ sweepMs, storesFiles }: Backups, points: number): number {
-  return sweepMs ?? (storesFiles ? 15_000 : points <= 30 ? 40_000 : 20_000);
+/** Gives a test of whether a sweep that begins now may still try more than it must. Only the user grants time for that. */
+export function surplusOf({ sweepMs }: Backups): () => boolean {
+  const beganMs = performance.now();
+  return () => sweepMs !== undefined && performance.now() - beganMs < sweepMs;
 }
 
 /** Faults at the requests of a job that the kit calls and intercepts. */
@@ -83,22 +85,26 @@ export class RequestSweeps {
     // No other fault comes at the start of a program.
     const sharing = of === 'programs' ? [fault] : sharingForms(driver);
     const { certain, share, all } = byPriority(points, fault, times === 1 ? sharing : []);
-    const beganMs = performance.now();
-    const usualMs = sweepMsOf(driver, all.size) / (isPlain ? 1 : 2);
+    const hasTimeForMore = surplusOf(driver);
+    const count = requiredTries(points.length, driver.storesFiles) / (isPlain ? 1 : 2);
     const tries = [...all].map((point) => ({ point, state: 0 }));
-    // The points that are certain come first, and take none of the time for the share.
-    let shareBeganMs = beganMs;
+    // The further states of a disk have a count of their own.
+    const done = { points: 0, states: 0 };
+    let hasEverStruck = false;
     for (const { point, state } of tries) {
-      const isCertain = state === 0 && certain.has(point);
-      const endMs = share.has(point) ? shareBeganMs + OVERTIME_FOR_FORMS * usualMs : beganMs + usualMs;
-      if (!isCertain && performance.now() > endMs) continue;
-      const states = await this.#try(point, fault, state, times);
-      if (isCertain) shareBeganMs = performance.now();
-      // A disk that was recorded in part once will be so again.
-      if (states === 0) return;
-      if (state + 1 < states) tries.push({ point, state: state + 1 });
+      const isRequired =
+        state === 0 ? certain.has(point) || share.has(point) || done.points < count : done.states < count;
+      if (!isRequired && !hasTimeForMore()) continue;
+      done[state === 0 ? 'points' : 'states'] += 1;
+      let tried = await this.#try(point, fault, state, times);
+      for (let tries = 1; tries < RECORDINGS && tried.crash?.states === 0; tries += 1)
+        tried = await this.#try(point, fault, state, times);
+      if (tried.crash?.states === 0) return this.job.noteNotInjected(fault, tried.crash.text);
+      hasEverStruck ||= hasStruck(tried, this.job.cleanRequests, driver);
+      if (state + 1 < (tried.crash?.states ?? 1)) tries.push({ point, state: state + 1 });
     }
-    observed.swept.record(run, fault);
+    if (hasEverStruck) observed.swept.record(run, fault);
+    else if (tries.length > 0) this.job.noteNotInjected(fault, 'no run has shown its effect');
   }
 
   /** The starts of the programs of a clean run, without that of the shell itself. Their rows follow those of the requests. */
@@ -150,8 +156,8 @@ export class RequestSweeps {
     return isProcess ? points.slice(points.findIndex(({ kind }) => kind === 'put') + 1) : [];
   }
 
-  /** Gives the number of states that the fault can leave at this point, of which it has tried one. */
-  async #try(point: Point, fault: RequestFault, state = 0, times = 1): Promise<number> {
+  /** Gives the last run that was to meet the fault. */
+  async #try(point: Point, fault: RequestFault, state = 0, times = 1): Promise<JobRun> {
     const { like } = point;
     const { run, repository, driver } = this.job.store;
     for (const step of stepsAt(point, fault, state)) {
@@ -161,7 +167,8 @@ export class RequestSweeps {
       for (const again of steps.slice(1)) await this.interrupt(again);
       break;
     }
-    const { hit, crash, requests, failure } = this.job.runs.latest;
+    const disturbed = this.job.runs.latest;
+    const { hit, requests, failure } = disturbed;
     const countOf = (all: readonly SeenRequest[]) => all.filter(({ text }) => formOf(text) === like).length;
     const isRepeated = hit && requests.some(({ text, number }) => text === hit.text && number > hit.number);
     const isRetried = isRepeated && countOf(requests) > countOf(this.job.cleanRequests);
@@ -169,7 +176,7 @@ export class RequestSweeps {
     if (!isAbsorbed) await this.recover();
     if (fault === 'refuse' && isRetried && isOffered({ do: 'sweep', fault: 'refuse-retries' }, driver))
       await this.#try(point, 'refuse-retries');
-    return crash?.states ?? 1;
+    return disturbed;
   }
 }
 
@@ -202,7 +209,7 @@ export async function sweepObjects(
   play: (steps: readonly BackupStep[]) => Promise<void>,
 ): Promise<void> {
   const { run, driver } = store;
-  const endMs = performance.now() + sweepMsOf(driver, 0);
+  const hasTimeForMore = surplusOf(driver);
   const faults = ['refuse-retries', 'refuse-rest'];
   const pointAt = (row: number, fault: string) => ({ row, request, example: nouns[request], fault });
   const tried = new Set<number>();
@@ -221,8 +228,7 @@ export async function sweepObjects(
   };
   let [last, beyond] = [0, MOST_OBJECTS];
   while (last + 1 < beyond) {
-    // Each try costs a scheduled job several intervals.
-    if (!driver.backup && last >= 2 && performance.now() > endMs) return;
+    if (!driver.backup && last >= MOST_OBJECTS_OF_SCHEDULED && !hasTimeForMore()) return;
     const row = Math.min(Math.max(1, 2 * last), Math.floor((last + beyond) / 2));
     [last, beyond] = (await isMet(row)) ? [row, beyond] : [last, row];
   }
@@ -231,6 +237,6 @@ export async function sweepObjects(
     run,
     rest.flatMap((row) => faults.map((fault) => pointAt(row, fault))),
   );
-  for (const row of rest) if (performance.now() < endMs) await isMet(row);
+  for (const [nth, row] of rest.entries()) if (nth < requiredTries(last) || hasTimeForMore()) await isMet(row);
   observed.swept.record(run, `deny ${request}`);
 }

@@ -20,6 +20,11 @@ export interface Call {
 
 /** The calls that start a thread or process. */
 export const cloneCalls: ReadonlySet<string> = new Set(['clone', 'clone3', 'fork', 'vfork']);
+/** The calls beside `open` and `dup` that give out the number of a closed descriptor again, for something that is read. */
+export const numberingCalls: readonly string[] = [
+  ...['pipe', 'pipe2', 'socket', 'socketpair', 'accept', 'accept4', 'memfd_create', 'timerfd_create'],
+  ...['eventfd', 'eventfd2', 'signalfd', 'signalfd4', 'inotify_init', 'inotify_init1'],
+];
 /** The calls that write data. */
 export const writeCalls: ReadonlySet<string> = new Set(['write', 'writev', 'pwrite64', 'pwritev', 'pwritev2']);
 

@@ -9,6 +9,7 @@ import { messageOf } from '../../../../fixtures/errors.ts';
 import { locate } from '../../processes/guard.ts';
 import { lastLines } from '../../processes/output.ts';
 import type { CallPlace } from '../recording.ts';
+import { numberingCalls } from './calls.ts';
 
 /** The calls that make data safe. */
 export const syncCalls = ['fsync', 'fdatasync', 'msync'] as const;
@@ -49,6 +50,7 @@ const RECORDED = [
   '?sync_file_range,?sync_file_range2',
   '?rename,?renameat,renameat2,?unlink,unlinkat,?rmdir,?mkdir,mkdirat,?link,linkat,?symlink,symlinkat',
   '?chmod,fchmod,fchmodat,utimensat,umask,chdir,fchdir,clone,?clone3,?fork,?vfork',
+  ...numberingCalls.map((name) => `?${name}`),
 ].join();
 
 /** These calls move data where strace cannot see it. With these errors, programs fall back on `read` and `write`. */

@@ -5,7 +5,7 @@
 
 import { BOOT_ID } from '../bootId.ts';
 import type { Image, Recording } from '../recording.ts';
-import { type Call, cloneCalls, numberIn, textOf, writeCalls } from './calls.ts';
+import { type Call, cloneCalls, numberIn, numberingCalls, textOf, writeCalls } from './calls.ts';
 import { allocate, setAttributes, truncate, write } from './contents.ts';
 import { OperationLog, type Workplace } from './log.ts';
 import { link, make, openFile, remove, rename } from './names.ts';
@@ -68,7 +68,8 @@ class Interpreter {
   }
 
   take(call: Call): void {
-    if (call.result.startsWith('?')) this.#doubt(call);
+    if (numberingCalls.includes(call.name)) this.#log.threads.renumber(call);
+    else if (call.result.startsWith('?')) this.#doubt(call);
     else if (/^-1 (EIO|ENOSPC|EFBIG) /.test(call.result)) this.#fail(call);
     else if (!call.result.startsWith('-')) this.#succeed(call);
   }

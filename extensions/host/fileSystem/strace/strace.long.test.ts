@@ -28,6 +28,13 @@ function unseenAfter(script: string) {
 describe.skipIf(await straceObstacle())('with strace', () => {
   test.each([
     ['redirections', 'echo a >f; echo b >>f; exec 3>g; echo c >&3; (echo d >&3); /bin/echo e >&3; : >hard'],
+    ['a here-document, whose pipe gets the number of a closed file', `bash -c 'cat >f <<END\ntext\nEND\n:'`],
+    [
+      'reads of sockets and counters that get the number of a closed file',
+      python(
+        'import socket\nf = os.open("f", os.O_CREAT | os.O_WRONLY); g = os.dup(f); os.close(f)\na, b = socket.socketpair(); b.send(b"abc"); os.read(a.fileno(), 3); os.write(g, b"x")\nos.close(os.dup(g)); e = os.eventfd(1); os.read(e, 8); os.write(g, b"y")',
+      ),
+    ],
     ['a pipeline', 'tar c old | gzip >new.tmp; mv new.tmp "a b,é.tgz"; mkdir out; tar xzf a*.tgz -C out'],
     ['copies', 'cp --reflink=never -a old new; cp -al old linked; cat hard hard >twice; rm -r old'],
     ['moves', 'cd link; mv f g; cd ../..; cd "$OLDPWD"; mkdir d; mv g d; mv d e; rm e/g; rmdir e'],

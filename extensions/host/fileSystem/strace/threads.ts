@@ -45,6 +45,15 @@ export class Threads {
     });
   }
 
+  /**
+   * Takes a call that makes a pipe, a socket or the like. Reads have no path in a trace, so those of the new descriptor
+   * would otherwise move the position of the file that had its number before.
+   */
+  renumber(call: Call): void {
+    const made = /^(pipe|socketpair)/.test(call.name) ? call.args.join() : call.result;
+    for (const [, number] of made.matchAll(/(\d+)</g)) this.of(call).files.delete(Number(number));
+  }
+
   /** Takes a call that duplicates a descriptor, or changes its position or flags. */
   followDescriptor(call: Call): void {
     const { name, args, result } = call;

@@ -35,6 +35,8 @@ class Coverage {
     if (foreign) this.#neighbour = foreign.length > 0 ? line : undefined;
     if (observed.source.in(event) !== undefined) context.saw(situations.source);
     if (observed.restore.in(event)) context.saw(situations.restore);
+    const notInjected = observed.notInjected.in(event);
+    if (notInjected) context.failedToInject(notInjected);
     if (refusals) this.#refused(refusals);
     if (listing) this.#listed(line);
     if (listing?.isAtRest) this.#ran();

@@ -74,13 +74,11 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       );
     });
 
-    test('name no power cut among the faults if the run could not be recorded', async () => {
+    test('are none, and the verdict is unknown, if the run could not be recorded for a power cut', async () => {
       const job = archiveJob('rm -rf .links; cp -al $SOURCE .links; tar -cf .new -C $SOURCE .');
-      const { totals, caught } = await checked(job, ['cut the power at each']);
-      expect([totals?.faults.map(({ name }) => name), caught.join()]).toEqual([
-        [],
-        expect.stringContaining('the power was not cut'),
-      ]);
+      const { totals, verdict, properties } = await checked(job, ['cut the power at each']);
+      expect([totals?.faults.map(({ name }) => name), verdict]).toEqual([[], 'unknown']);
+      expect(properties[0]?.reason).toMatch(/could not inject the fault "power": .* changed in a way .*notPromised/);
     });
   },
 );

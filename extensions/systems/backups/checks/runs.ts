@@ -16,6 +16,8 @@ import { sourceWords, tempWords } from '../stepWords.ts';
 export interface JobRun extends RunBegins {
   readonly line: number;
   readonly requests: SeenRequest[];
+  /** How often the job was started: twice in an overlap. */
+  starts: number;
   /** The request at which its fault began. */
   hit?: SeenRequest;
   /** The state in which a power loss has left its store. */
@@ -64,7 +66,7 @@ const MOST_PAUSES = 4;
 /** The runs of the job and the faults that they have met, by which a violation is explained. */
 export class Runs implements View {
   count = 0;
-  latest: JobRun = { line: 0, days: 0, requests: [] };
+  latest: JobRun = { line: 0, days: 0, requests: [], starts: 0 };
   /** What the store denies now. */
   readonly denying = new Set<string>();
   /** The last fault that the job has met in this scenario. */
@@ -107,6 +109,7 @@ export class Runs implements View {
       this.#isCalm = event.steps.every((step) => ['nights', 'calendar', 'backup'].includes(step.do));
     } else if (event.type === 'fault') this.#deny(event);
     else if (event.type === 'call' && event.method === 'changeData') this.hasVariedData = true;
+    else if (event.type === 'call' && event.method === 'backup') this.latest.starts += 1;
     else if (event.type === 'answer' && call?.method === 'backup') this.#end(event.error, line);
     else this.#observe(event, line);
   };
@@ -164,7 +167,7 @@ export class Runs implements View {
     const isRun = disturbance?.do !== 'restoreLate' && disturbance?.do !== 'loseMachine';
     if (isRun) this.count += 1;
     this.#before = this.latest.line;
-    this.latest = { ...begun, line, requests: [] };
+    this.latest = { ...begun, line, requests: [], starts: 0 };
     // Before the first run there is no backup that could age.
     if (isRun && begun.days > 1 && begun.version !== undefined && this.count > 1) this.#pause(begun.days);
     if (disturbance?.do === 'loseMachine') this.#meet('the machine was lost', line);

@@ -8,6 +8,7 @@ import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Interceptor, JobRequest, TriedRestore } from '../driver.ts';
 import { type Call, type CallAnswer, CallGate } from './calls/gate.ts';
 import { changingCalls, openedBy, openingCalls, operationOf, readingCalls } from './calls/operations.ts';
+import { errorNumbers } from './calls/relay.ts';
 import { entryAt } from './fence/layout.ts';
 import { isWithin } from './fence/mirror.ts';
 import type { Listings } from './listings.ts';
@@ -53,7 +54,7 @@ export class FailingRestores {
     let answer: CallAnswer;
     const serve: JobRequest['serve'] = async (how) => {
       if (how !== 'pass') answer = how === 'fill' ? 'ENOSPC' : 'EIO';
-      return { status: 0, changed: [] };
+      return { status: answer === undefined ? 0 : errorNumbers[answer], changed: [] };
     };
     if (operation) await this.#interceptor?.({ ...operation, serve });
     return answer;

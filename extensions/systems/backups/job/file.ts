@@ -145,7 +145,10 @@ export const jobSchema = closed<JobFile>({
     'The longest that a command, or the expiry of a lock, may take; 30 when absent.',
     between(1, 3600),
   ),
-  sweepSeconds: optional('How long each fault is tried at one request after the other.', between(1, 86_400)),
+  sweepSeconds: optional(
+    'How long each fault is tried at further points, beyond those that every run tries.',
+    between(1, 86_400),
+  ),
   jobs: optional(
     'How many copies may run at once, each with its own store and scratch folders; 2 where they are isolated.',
     between(1, 16),

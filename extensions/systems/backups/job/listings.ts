@@ -42,10 +42,12 @@ export class Listings {
     return this.#underWay;
   };
 
-  /** Has the next listing restore a snapshot, even if nothing has changed. */
-  readonly restoreAgain = (): void => {
+  /** Has the next listing restore a snapshot, even if nothing has changed, and says whether one is due. */
+  readonly restoreAgain = (): boolean => {
     this.#restores.repeatOne();
+    const isDue = this.#last?.some(({ id, partial }) => !partial && !this.#restores.knows(id)) ?? true;
     this.#last = undefined;
+    return isDue;
   };
 
   /** Whether each backup of an earlier listing that could be restored still can. */

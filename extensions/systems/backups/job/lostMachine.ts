@@ -1,5 +1,7 @@
 /** Implements the driver's `loseMachine()` for a backup job file. */
 
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { JobFile } from './file.ts';
 import type { Listings } from './listings.ts';
 import type { Surroundings } from './nights.ts';
@@ -17,7 +19,10 @@ export async function loseMachine(job: JobFile, its: Surroundings, listings: Lis
   const { commands, place, shell, source, store } = its;
   const before = await listings.list();
   await source.lose();
+  const trace = join(place.tmp, 'of-the-lost-machine');
+  writeFileSync(place.outside(trace), '');
   await place.replaceMachine(job.keptElsewhere ?? []);
+  if (existsSync(place.outside(trace))) throw new Error('the new machine still has the files of the old one');
   shell.set(ANSWERS);
   listings.forget();
   if (job.setup === undefined || (await listings.stillRestore(before))) return false;

@@ -10,6 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { Server } from 'node:net';
 import { promisify } from 'node:util';
 import { messageOf } from '../../../../../fixtures/errors.ts';
+import { isRunning } from '../../../../host/processes/output.ts';
 import { Scope } from '../../../../host/processes/scope.ts';
 
 /** What a user can do where there is no fence. */
@@ -88,6 +89,7 @@ export class Fence {
         return fence;
       } catch (error) {
         holder.kill('SIGKILL');
+        Scope.expectOpen();
         problems.push(messageOf(error));
       }
     }
@@ -131,7 +133,7 @@ export class Fence {
   #wordsToEnter(namespaces: readonly Namespace[]): readonly string[] {
     return [
       'nsenter',
-      `--target=${this.holder.pid}`,
+      `--target=${this.#pid}`,
       ...(this.hasOwnUsers ? ['--user', '--preserve-credentials'] : []),
       ...['--net', '--uts', '--ipc'],
       ...(namespaces.includes('mount') ? ['--mount'] : []),
@@ -139,14 +141,20 @@ export class Fence {
     ];
   }
 
+  /** The id of a holder that has ended leads nowhere, or to another process of the machine. */
+  get #pid(): number | undefined {
+    if (this.holder.killed || !isRunning(this.holder)) throw new Error('the fence has been closed');
+    return this.holder.pid;
+  }
+
   /** The root of the mount namespace, as the kit reaches it. An absolute link below it leads to the kit's own files. */
   get root(): string {
-    return `/proc/${this.holder.pid}/root`;
+    return `/proc/${this.#pid}/root`;
   }
 
   /** Whether a job has tried to reach an address at which nothing listens. */
   get hasTurnedAway(): boolean {
-    const lines = readFileSync(`/proc/${this.holder.pid}/net/snmp`, 'utf8').split('\n');
+    const lines = readFileSync(`/proc/${this.#pid}/net/snmp`, 'utf8').split('\n');
     const counter = (protocol: string, name: string): number => {
       const [names = [], values = []] = lines
         .filter((line) => line.startsWith(protocol))
@@ -158,9 +166,11 @@ export class Fence {
 
   /** Lets a server listen on the job's loopback, and gives its port. */
   async listen(server: Server, port = 0): Promise<number> {
+    Scope.expectOpen();
     this.holder.send(port);
     const { message, socket } = await nextMessage(this.holder);
     if (!(socket instanceof Server)) throw new Error(String(message));
+    Scope.adopt({ close: async () => void (server.listening ? server : socket).close() });
     await new Promise<void>((resolve) => server.listen(socket, resolve));
     return Number(message);
   }
@@ -196,6 +206,7 @@ function startHolder(namespaces: readonly string[], before: readonly string[] = 
 
 /** The job is root in its namespace. Where the kit is root, files of other users keep their owners there. */
 function mapUsers({ pid }: ChildProcess): void {
+  Scope.expectOpen();
   const isRoot = process.getuid?.() === 0;
   if (!isRoot) writeFileSync(`/proc/${pid}/setgroups`, 'deny');
   for (const [map, own] of Object.entries({ uid_map: process.getuid?.(), gid_map: process.getgid?.() })) {

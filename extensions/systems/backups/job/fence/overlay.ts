@@ -57,8 +57,8 @@ export class Overlay {
   /** False where the machine allows no new `/proc`, without which programs could not find their own processes. */
   readonly hasOwnProcesses: boolean;
 
-  /** The scripts by which the kit has changed the view since it was built. */
-  readonly #furnishings: string[] = [];
+  /** The scripts by which the kit has changed the view since it was built. That of a mount has the path of the mount. */
+  #furnishings: readonly { readonly script: string; readonly mount?: string }[] = [];
 
   private constructor(
     private readonly fence: Fence,
@@ -93,13 +93,13 @@ export class Overlay {
   /** A view like this one in another fence, with all that the kit has put into it, and nothing that the job has written. */
   async rebuiltIn(fence: Fence): Promise<Overlay> {
     const overlay = await Overlay.build(fence, this.plan);
-    await overlay.furnish(this.#furnishings.join('\n'));
+    await overlay.furnish(this.#furnishings.map(({ script }) => script).join('\n'));
     return overlay;
   }
 
   /** Changes the view by a script of the kit. */
   furnish(script: string): Promise<void> {
-    this.#furnishings.push(script);
+    this.#furnishings = [...this.#furnishings, { script }];
     return this.fence.administer(script);
   }
 
@@ -118,13 +118,17 @@ export class Overlay {
     const folder = command('mkdir', '-p', to);
     const file = `${command('mkdir', '-p', dirname(to))}; ${command('test', '-e', to)} || ${command('touch', to)}`;
     const place = `if ${command('test', '-d', from)}; then ${folder}; else ${file}; fi`;
-    return this.furnish(`${place}\n${command('mount', '--bind', from, to)}`);
+    const script = `${place}\n${command('mount', '--bind', from, to)}`;
+    this.#furnishings = [...this.#furnishings, { script, mount: to }];
+    return this.fence.administer(script);
   }
 
   /** Undoes `attach` for a hidden folder, and leaves that empty or removes it. */
-  detach(path: string, leaving: 'empty' | 'nothing'): Promise<void> {
-    const removal = leaving === 'nothing' ? command('rm', '-rf', path) : '';
-    return this.furnish(`${command('umount', '-l', path)}\n${removal}`);
+  async detach(path: string, leaving: 'empty' | 'nothing'): Promise<void> {
+    // A later view must not repeat the mount, since what it has shown may be gone by then.
+    this.#furnishings = this.#furnishings.filter(({ mount }) => mount !== path);
+    await this.fence.administer(command('umount', '-l', path));
+    await this.furnish(leaving === 'nothing' ? command('rm', '-rf', path) : command('mkdir', '-p', path));
   }
 
   /** Makes symbolic links with one target. A place at which none can be made is skipped. */
@@ -147,6 +151,8 @@ export class Overlay {
     const { blocks, bfree, bsize } = statfsSync(this.fence.root);
     const size = bytes === undefined ? '50%' : (blocks - bfree) * bsize + PAGE * Math.floor(bytes / PAGE);
     await this.fence.administer(`mount -o remount,size=${size} overlay /`);
+    if (bytes !== undefined && statfsSync(this.fence.root).blocks * bsize > Number(size))
+      throw new Error('the disk for temporary files has kept its room');
   }
 }
 

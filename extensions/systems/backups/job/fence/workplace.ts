@@ -87,6 +87,8 @@ export class Workplace {
 
   /** A folder that the kit and the job both see, created if need be. */
   folder(name: string): string {
+    // After the run has ended, nothing would remove the folder.
+    Scope.expectOpen();
     const folder = join(this.#shared, name);
     makeFolders(folder);
     return folder;
@@ -172,6 +174,8 @@ export class Workplace {
       if (!this.overlay.hasOwnProcesses)
         this.warnings.push("the job can signal this machine's processes, since no /proc can be mounted for it");
     } catch (error) {
+      // A run that has ended meanwhile says nothing about what the machine allows.
+      Scope.expectOpen();
       this.overlayProblem = `no overlay: ${messageOf(error)}`;
       this.warnings.push(`the job can change this machine's ${EXPOSED} (${this.overlayProblem})`);
     }

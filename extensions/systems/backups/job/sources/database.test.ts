@@ -120,6 +120,7 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
   test.each([
     ['as people have it', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
     ['the source is missing', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
+    ['the machine is lost', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
     ['the source changes', { ...sound, consistent: true }, /^conforms$/],
     ['a rotation', withLog, /^conforms$/],
     ['the source changes', { ...withLog, consistent: true }, /^the source changes during the run; /],

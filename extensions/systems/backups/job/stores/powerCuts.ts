@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import {
   crashStates,
   DiskModel,
+  differences,
   explain,
   Folder,
   type Image,
@@ -73,7 +74,10 @@ export class PowerCuts {
       .sort((one, other) => harshestFirst.indexOf(one.loss.rule) - harshestFirst.indexOf(other.loss.rule));
     const state = states[choice % states.length];
     if (state === undefined) return { states: 0, text: 'the recording has no last state' };
-    folder.write(model.imageAfter(state));
+    const image = model.imageAfter(state);
+    folder.write(image);
+    const [unwritten] = differences(image, folder.read());
+    if (unwritten !== undefined) return { states: 0, text: `${unwritten} could not be given its state after the loss` };
     const { text, rule } = explain(model, state);
     const words = state.loss.rule === 'nothing' ? text.replace(/^killed/, 'power lost') : `${text} (${rule})`;
     return { states: states.length, text: words };

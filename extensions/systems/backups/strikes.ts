@@ -1,0 +1,42 @@
+/**
+ * Tells from what a run of a backup job has shown whether its fault has really struck. A fault that the kit has only
+ * asked for proves nothing about the job, so its scenario must not count.
+ */
+
+import type { JobRun } from './checks/runs.ts';
+import type { Backups, FaultName, Served } from './driver.ts';
+import type { SeenRequest } from './observations.ts';
+
+/** Whether the store has not carried a request out. S3 fails some changes with the status 200. */
+export function isRefused({ kind, status, changed }: Served & Pick<SeenRequest, 'kind'>, isOnDisk: boolean): boolean {
+  if (isOnDisk) return status !== 0;
+  return status >= 400 || ((kind === 'put' || kind === 'delete') && changed.length === 0);
+}
+
+/**
+ * Whether a run shows the effect of its fault at a request.
+ * @param cleanRequests those of a run without a fault.
+ */
+export function hasStruck(run: JobRun, cleanRequests: readonly SeenRequest[], driver: Backups): boolean {
+  const { hit, crash, failure, requests, starts } = run;
+  if (crash) return crash.states > 0;
+  switch (hit?.fault) {
+    case undefined:
+    case 'power':
+      return false;
+    case 'kill':
+      // The `backup` of a driver may hide how its program has ended.
+      return driver.faults === undefined || failure?.includes('SIGKILL') === true;
+    case 'overlap':
+      return starts > 1;
+    case 'lose-answer':
+      return failure !== undefined || requests.length !== cleanRequests.length;
+    default:
+      return requests.some((request) => request.fault && isRefused(request, driver.storesFiles === true));
+  }
+}
+
+/** The reason for which a run gets no verdict, with the way to do without the fault. */
+export function notInjected(fault: FaultName, why: string): string {
+  return `the kit could not inject the fault "${fault}": ${why}. A job file leaves it out by \`notPromised: {${fault}: REASON}\``;
+}
