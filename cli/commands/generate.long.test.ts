@@ -129,7 +129,8 @@ describe.for(['Python', 'Go'])('the runner in %s', (language) => {
       idle,
       `import sys\nfor line in sys.stdin: print('{"id": 1, "name": "idle", "capabilities": []}', flush=True)\n`,
     );
-    expect(run(['python3', idle]).status).toBe(2);
+    const stdout = expect.stringMatching(/skipped for lack of: .*createTable/);
+    expect(run(['python3', idle])).toMatchObject({ status: 2, stdout });
   });
 });
 

@@ -208,9 +208,10 @@ function printCases(
     ...(needingReplay === 0
       ? []
       : [
-          `Any runner can run all cases, but for ${needingReplay} the expected results leave room for the bug. ` +
+          `In ${needingReplay} of them, the expected results leave room for the bug. ` +
             '`tabletproof replay` checks every property, and catches those too.',
         ]),
+    `A runner skips a case if your program lacks a capability that ${indexFile} lists for it.`,
   ];
   print(
     context,

@@ -432,14 +432,23 @@ func main() {
 	}
 	hello, verdicts := ask("hello", object{"protocol": 1, "profile": strings.Split(index[0], "\t")[1]}), map[string]int{}
 	able := append(list(hello["capabilities"]), "runner2")
+	lacking := []string{}
 	for _, line := range index {
 		file, c, verdict, wrong := strings.Split(line, "\t")[0], object{}, "skipped", ""
 		if must(0, json.Unmarshal(read(file), &c)); matches(able, object{"has": c["needs"]}, nil) {
 			verdict, wrong = run(c, ask)
 		}
+		for _, need := range list(c["needs"]) {
+			if !slices.Contains(able, need) {
+				lacking = append(lacking, fmt.Sprint(need))
+			}
+		}
 		if verdicts[verdict]++; wrong != "" {
 			fmt.Printf("FAIL %s: %s\n  %s\n", file, c["title"], wrong)
 		}
+	}
+	if slices.Sort(lacking); len(lacking) > 0 {
+		fmt.Printf("cases were skipped for lack of: %s\n", strings.Join(slices.Compact(lacking), ", "))
 	}
 	fmt.Printf("%s: %d passed, %d failed, %d skipped\n", hello["name"], verdicts["passed"], verdicts["failed"], verdicts["skipped"])
 	if verdicts["failed"] > 0 {

@@ -255,13 +255,18 @@ def main(pack, *command):
         return sys.exit(f"{request}: {answer['error']}") if "error" in answer and request != "law" else answer
 
     hello = ask("hello", protocol=1, profile=index[0][1])
+    lacking = set()
     for file, *_ in index:
         case = json.loads(Path(pack, file).read_text("utf-8"))
-        verdict, wrong = run(case, ask) if set(case["needs"]) <= {"runner2", *hello["capabilities"]} else ("skipped", None)
+        missing = set(case["needs"]) - {"runner2", *hello["capabilities"]}
+        lacking |= missing
+        verdict, wrong = ("skipped", None) if missing else run(case, ask)
         verdicts[verdict] += 1
         if wrong:
             print(f"FAIL {file}: {case['title']}\n  {wrong}")
     program.communicate()
+    if lacking:
+        print(f"cases were skipped for lack of: {', '.join(sorted(lacking))}")
     print(f"{hello['name']}: {verdicts['passed']} passed, {verdicts['failed']} failed, {verdicts['skipped']} skipped")
     return 1 if verdicts["failed"] else 0 if verdicts["passed"] else 2
 

@@ -73,10 +73,9 @@ describe('conformance()', () => {
   });
 
   test('fails for what a planted fault breaks, with a trace and a fixture that can be replayed', async () => {
-    // Once moves have lost their slots none finishes, which leaves LB-8 undecided.
-    const isUndecided = ({ failureMessages }: Told): boolean => failureMessages.join().includes('not shown: ');
-    expect(idsOf(testsOf('faulty', 'failed').filter(isUndecided))).toEqual(['LB-8']);
-    const failed = testsOf('faulty', 'failed').filter((each) => !isUndecided(each));
+    // Once moves have lost their slots none finishes. That leaves LB-8 undecided, which is no further failure.
+    expect(idsOf(testsOf('faulty', 'skipped'))).toContain('LB-8');
+    const failed = testsOf('faulty', 'failed');
     // Whether SL-9 sees the lost slot as well depends on what is drawn.
     expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['LB-19', 'nothing']);
     expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('SL-4: ');

@@ -32,6 +32,11 @@ export function endingOf(id: string, judged: Findings): Ending {
     property.reason !== undefined
   )
     return { kind: 'skip', why: 'not checked: the system broke off, for which the first test fails' };
+  if (isHinderedByViolation(property, judged.result))
+    return {
+      kind: 'skip',
+      why: `not checked, probably because another property is violated: ${plain(property.reason ?? '')}`,
+    };
   switch (property.verdict) {
     case 'pass':
       if (property.unconfirmed === true) return { kind: 'skip', why: `unconfirmed: ${plain(property.reason ?? '')}` };
@@ -48,6 +53,17 @@ export function endingOf(id: string, judged: Findings): Ending {
     default:
       return property.verdict satisfies never;
   }
+}
+
+/**
+ * Whether a main promise has missed the goal of a fixed scenario in a run that has a violation. A bug often keeps a scenario from
+ * its goal. The test of the violated property fails already, and a further failure would look like a further bug.
+ */
+function isHinderedByViolation({ id, verdict }: PropertyResult, result: CampaignResult): boolean {
+  const hasMissedGoal =
+    result.goals?.some(({ decides, reason }) => decides.includes(id) && reason !== undefined) ?? false;
+  const hasViolation = result.properties.some((each) => each.verdict === 'fail' && each.tolerated !== true);
+  return verdict === 'unknown' && hasMissedGoal && hasViolation;
 }
 
 /**

@@ -80,9 +80,14 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
     let server: MysqlServer;
     let options: ConnectionOptions;
     const used: string[] = [];
+    const received: string[] = [];
 
     beforeAll(async () => {
-      server = await startSqlServer(answer, {
+      const noteAndAnswer = (sql: string, params: readonly Param[]): Reply => {
+        received.push(sql);
+        return answer(sql, params);
+      };
+      server = await startSqlServer(noteAndAnswer, {
         accounts: [{ user: 'kit', password: 'pä$$', plugin }],
         ...(tls ? { tls } : {}),
         session: {
@@ -183,6 +188,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
         await connection.query('INSERT 1');
         await connection.commit();
       });
+      expect(received.slice(-3)).toEqual(['START TRANSACTION', 'INSERT 1', 'COMMIT']);
     });
 
     test.each([
