@@ -1,6 +1,9 @@
 /**
- * Plants each mutant into the model of StarRocks' main branch, and counts those that the list of main reports, and those that the unchanged
- * model reports as a baseline: `npx tsx tools/baselineScore.ts [SCENARIOS]`. Both get its laws, its stored case, and so many drawn scenarios.
+ * Compares two ways of telling a new bug from the known ones: `npx tsx tools/baselineScore.ts [SCENARIOS]`.
+ *
+ * It plants each mutant into the model of StarRocks' main branch, and checks the result twice: with that branch's list of known
+ * deviations, and with the unchanged model as a baseline. It prints how many mutants each way reports. Both ways get the
+ * mutant's laws, its stored case, and as many random scenarios as the argument says.
  */
 
 import { memoryAdapter } from '../adapters/memory.ts';
@@ -13,8 +16,10 @@ import { profiles } from '../model/profile.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { properties, propertiesWithSafety } from '../properties/catalog.ts';
 
-const [profile, main] = [profiles['documented-3.4'], profiles['starrocks-main']];
-const [baseline, known] = [memoryAdapter(main), deviationsOf(main)];
+const profile = profiles['documented-3.4'];
+const main = profiles['starrocks-main'];
+const baseline = memoryAdapter(main);
+const known = deviationsOf(main);
 const stored = corpus().flatMap(({ replayable }) => (replayable.form === 'law' ? [] : replayable.fixture));
 const drawn = new Map<string, readonly Scenario[]>();
 
@@ -33,9 +38,16 @@ function campaignOf(mutant: Mutant): CampaignOptions {
   const property = judged.find(({ form }) => form !== 'law')?.id ?? '';
   const own = stored.filter((each) => each.mutant === mutant.name).map(({ scenario }) => scenario);
   return {
-    ...{ ...campaignDefaults, adapter: memoryAdapter(main, mutant), profile, suites, properties: judged },
+    ...campaignDefaults,
+    adapter: memoryAdapter(main, mutant),
+    profile,
+    suites,
+    properties: judged,
     earlier: [...own, ...drawnFor(suites.join())].map((scenario) => ({ property, scenario })),
-    ...{ runs: 0, timeLimitMs: undefined, conventions: true, bail: true },
+    runs: 0,
+    timeLimitMs: undefined,
+    conventions: true,
+    bail: true,
   };
 }
 

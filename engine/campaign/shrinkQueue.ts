@@ -1,3 +1,11 @@
+/**
+ * Hands the findings of a campaign to the search loop for shrinking, in rounds.
+ *
+ * The loop shrinks the findings of one round side by side, and they end in any order. So their results are only set aside at
+ * first. When the loop asks for the next round, they are added to the campaign's totals in a fixed order, which makes the
+ * report the same on any number of threads. Shrinking can meet new failures, and those make up the next round.
+ */
+
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { isUnconfirmed } from '../running/findings.ts';
 import type { FailureKind } from '../search/finding.ts';
@@ -10,7 +18,7 @@ import { isWorthShrinking, keep } from './findings.ts';
 import { shrinkFinding, withoutShrinking } from './shrinkFinding.ts';
 import { retryUnconfirmed } from './tester.ts';
 
-/** Hands the findings of a campaign to the search loop for shrinking, and keeps their counterexamples in the same order on any number of threads. */
+/** The findings of one campaign that still have to be shrunk. */
 export class ShrinkQueue {
   readonly #context: CampaignContext;
   /** The counterexample of each finding, and the other failures that another thread has met on the way. */
@@ -20,7 +28,7 @@ export class ShrinkQueue {
     this.#context = context;
   }
 
-  /** Shrinking meets further failures, which are retried and shrunk in their turn. */
+  /** Yields the findings of one round after the other. The caller must `shrink` all of a round before it asks for the next. */
   async *rounds(): AsyncGenerator<readonly ScenarioFinding[]> {
     const { totals, budget } = this.#context;
     let known: ReadonlySet<string>;
@@ -50,6 +58,7 @@ export class ShrinkQueue {
     );
   }
 
+  /** Yields the findings that are worth shrinking, and afterwards adds the results of all findings to the totals. */
   async *#round(all: readonly ScenarioFinding[]): AsyncGenerator<readonly ScenarioFinding[]> {
     const { options, totals, shrunk } = this.#context;
     const worthy = all.filter((found) => isWorthShrinking(options, found));
@@ -59,6 +68,7 @@ export class ShrinkQueue {
       this.#note(found, { counterexamples: [await withoutShrinking(this.#context, found)], found: [] });
     }
     yield worthy;
+    // By now the caller has shrunk them, and `#outcomes` has their results.
     for (const { counterexamples, found } of all.flatMap((each) => this.#outcomes.get(each) ?? [])) {
       for (const counterexample of counterexamples) putInPlace(totals.counterexamples, counterexample);
       for (const other of found) keep(options, totals, other);

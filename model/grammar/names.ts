@@ -1,9 +1,16 @@
+/**
+ * The names and values from which generated statements are built.
+ */
+
 import type { Rules } from './patterns.ts';
 
 /** Every object that is not inside a database has a name that begins so. */
 export const GRAMMAR_PREFIX = 'g_';
 
-/** There are few of each kind, so that statements meet. */
+/**
+ * There are few names of each kind, so that successive statements often concern the same object.
+ * The generator picks each entry of a list equally often, so a name that is repeated is picked more often.
+ */
 export const names: Rules = {
   database: ['g_db', 'g_other', 'g_other'],
   table: ['g_db.a', 'g_db.a', 'g_db.a', 'g_db.b', 'g_db.b', 'g_db.c', 'g_other.a'],

@@ -1,3 +1,10 @@
+/**
+ * Checks the load statistics, which say how full each backend is.
+ *
+ * A check reports through `say`. `cases` makes each backend's row count by itself, and `excuses` lists the situations in which
+ * a row is skipped. properties/README.md explains these terms.
+ */
+
 import type { BackendView } from '../../adapters/adapter.ts';
 import type { Medium } from '../../model/scenario.ts';
 import type { LoadRow } from '../../model/views/replication.ts';
@@ -90,7 +97,7 @@ function isClose(one: number, other: number, by: number): boolean {
   return Math.abs(one - other) <= by;
 }
 
-/** Statistics may go by every high water mark that was in force during the last minute. */
+/** The statistics may be a minute old, so they may follow any high water mark that was set during the last minute. */
 function watchCoefficients(): Watcher {
   const inForceUntilMs = new Map<number, number>();
   return (step, say) => {
@@ -114,11 +121,12 @@ function isOnLine(shown: number, documented: number): boolean {
   return isClose(shown, documented, 2 * PRINTED) || isClose(shown, Math.min(1, documented), 2 * PRINTED);
 }
 
-/** The documents speak of the disks of a backend as a whole. */
+/** The documentation speaks of a backend's disks as a whole, so it does not say which share counts in these situations. */
 const hasUnknownShare = excuses<[BackendView, Medium]>({
   'the backend has disks of several media': ({ disks }, medium) => disks.some((disk) => disk.medium !== medium),
   'a disk of the backend is offline': ({ disks }) => disks.some(({ online }) => !online),
 });
+
 function judgeCoefficients(
   { after }: Step,
   say: Say,

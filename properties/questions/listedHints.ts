@@ -1,3 +1,10 @@
+/**
+ * Works out which partition each row in the list of repair hints belongs to.
+ *
+ * That list names a partition by an id that no other view shows. So the kit notes after which command a row first appeared.
+ * The row then belongs to one of the partitions that this command named, which are its candidates.
+ */
+
 import type { Observation } from '../../adapters/adapter.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
@@ -5,27 +12,22 @@ import type { HintRow } from '../../model/views/replication.ts';
 import * as Cluster from './cluster.ts';
 import { hintedPartition } from './tasks.ts';
 
-/**
- * Which partitions the listed repair hints are for. The list shows ids that no other view has, so a row is known by the command
- * after which it first showed: it is for one of the partitions that this command named.
- */
-
-/** The partitions of which a row is for one, as `table/partition`; none when no command explains it. */
+/** The candidates of a row, as `table/partition`. A row that no command explains has none. */
 export function partitionsOf({ listedHints }: Ledger, row: HintRow): readonly string[] {
   return listedHints?.get(hintedPartition(row)) ?? [];
 }
 
-/** The rows that may be for this partition. */
+/** The rows that have this partition among their candidates. */
 export function rowsFor(ledger: Ledger, { hints }: Observation, partition: string): readonly HintRow[] {
   return hints.filter((row) => partitionsOf(ledger, row).includes(partition));
 }
 
-/** All partitions that these rows may be for. */
+/** The candidates of all these rows together. */
 export function coveredBy(ledger: Ledger, rows: readonly HintRow[]): readonly string[] {
   return [...new Set(rows.flatMap((row) => partitionsOf(ledger, row)))];
 }
 
-/** Whether a hint for the partition is listed for certain: its rows are as many as the partitions that they may be for. */
+/** Whether a hint for the partition is certainly listed. That is so if there are as many rows as candidates, since each candidate then has a row. */
 export function has(ledger: Ledger, seen: Observation, partition: string): boolean {
   const rows = rowsFor(ledger, seen, partition);
   return rows.length > 0 && rows.length >= coveredBy(ledger, rows).length;

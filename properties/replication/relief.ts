@@ -1,3 +1,8 @@
+/**
+ * Checks which replica is removed when a tablet has too many (SC-17). If all its replicas are equally good, the one on the
+ * backend with the highest load score must go, since that frees room where it is needed most.
+ */
+
 import type { Observation, TabletView } from '../../adapters/adapter.ts';
 import { at } from '../../model/util/vector.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
@@ -16,33 +21,35 @@ import {
 /** In a longer step a frontend may have made load statistics that no observation shows. */
 const LONGEST_MS = 20_000;
 
-/** Of equally good replicas the one on the backend with the highest load score goes (SC-17). A move would name its source instead. */
+/** Watches the removals of one run. It stops once balancing may have run, because a move removes its own source, whatever the scores are. */
 export function relievedBackends(): Watcher {
   let mayHaveMoved = false;
   return (step, say) => {
     const { before, after, ledger } = step;
     mayHaveMoved ||= after.tables.length > 0 && !Limits.isBalancingOff(ledger);
-    for (const index of mayHaveMoved || !isClear(step) ? [] : after.touched) {
-      const [was, is] = [at(before.tablets, index), at(after.tablets, index)];
-      if (was !== undefined && is !== undefined && was.replicas.every((row) => isSound(step, was, row)))
-        judgeRelief(step, say, was, is);
+    for (const index of mayHaveMoved || !isShortQuietWait(step) ? [] : after.touched) {
+      const was = at(before.tablets, index);
+      const is = at(after.tablets, index);
+      if (was !== undefined && is !== undefined && was.replicas.every((row) => isHealthyReplica(step, was, row)))
+        judgeRemoval(step, say, was, is);
     }
   };
 }
 
-function isClear(step: Step): boolean {
+/** Only in such a step do the two observations show everything by which the scheduler has chosen. */
+function isShortQuietWait(step: Step): boolean {
   const { command, before, after, isRunning } = step;
   if (isRunning === true || command.do !== 'advance' || after.nowMs - before.nowMs > LONGEST_MS) return false;
   return Cluster.hasSameBackends(before, after) && !Loads.mayBecomeVisible(step);
 }
 
-function isSound({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
+function isHealthyReplica({ before, ledger }: Step, tablet: TabletView, row: ReplicaStatusRow): boolean {
   const backend = Cluster.backendWithId(before, row.BackendId);
   if (backend?.alive !== true || backend.decommissioned || Faults.mayBeLost(ledger, tablet, backend.name)) return false;
   return row.State === 'NORMAL' && row.Status === 'OK' && Tablets.isComplete(row, tablet.visibleVersion);
 }
 
-function judgeRelief({ before, after }: Step, say: Say, was: TabletView, is: TabletView): void {
+function judgeRemoval({ before, after }: Step, say: Say, was: TabletView, is: TabletView): void {
   const stateOf = ({ ReplicaId }: ReplicaStatusRow) => Tablets.rowWithId(is, ReplicaId)?.State;
   const isRemoved = after.ended.some(
     (task) => task.TabletId === was.tabletId && task.Status === 'REDUNDANT' && task.State === 'FINISHED',

@@ -1,3 +1,10 @@
+/**
+ * Chooses the next race to try on a simulated frontend.
+ *
+ * A race pauses one thread at a point near changed code, which is called a window. Meanwhile a second client makes a move, such
+ * as dropping the table on which that thread works. There are far more races than time, so they are ranked.
+ */
+
 import type fc from 'fast-check';
 import { type Abilities, carriesOut, type Trail } from '../../../adapters/adapter.ts';
 import type { Pause } from '../../../model/commands/pause.ts';
@@ -26,17 +33,17 @@ const AWAITED_MS = 28_000;
 /** Beyond so many races, the unlikeliest are forgotten. */
 const MOST_KEPT = 8_000;
 
-/** A window and a move, with a way to get there. */
+/** One window with one move, and the scenario that leads a thread to that window. */
 interface Race {
   readonly window: Window;
   readonly move: Move;
-  /** The same for this window and move on any path. */
+  /** Identifies the window and the move, whichever scenario leads there. */
   readonly pair: string;
-  /** Its last command leads to the window. */
+  /** The scenario whose last command makes a thread reach the window. */
   readonly start: Scenario;
-  /** Of two ways to a race the one is kept that is shorter, and in which the held work does more. */
+  /** If two scenarios lead to the same race, the one with more merit is kept. It is cheaper to run, or its paused thread does more. */
   readonly merit: number;
-  /** The counters of the attempts that are like it, each with how much one of them lowers its rank. */
+  /** Each counter counts the attempts that resemble this race in one respect. Every such attempt lowers the race's rank by `effect`. */
   readonly likes: readonly (readonly [counter: string, effect: number])[];
 }
 

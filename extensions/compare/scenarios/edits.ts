@@ -1,3 +1,10 @@
+/**
+ * Tracks which changed code the scenarios of a comparison have run, so that later scenarios can aim at the rest.
+ *
+ * A probe is a counter on one line or branch of the frontend. A prefix is the beginning of a scenario, up to the command that
+ * hits a probe. New scenarios are made by varying the prefixes of probes that are seldom hit.
+ */
+
 import {
   type ChangedMethod,
   type Code,
@@ -20,17 +27,17 @@ const SHORTEST = 4;
 const AIM_WEIGHT = 16;
 /** And so much more again while one of its branches has not been taken. */
 const OPEN_WEIGHT = 4;
-/** After so many runs in vain a source counts as astray. */
+/** A source of scenarios is used less once so many of its runs have all missed the changed methods. */
 const TRIALS = 3;
 
 /** How a probe has been reached. */
 interface Reach {
-  /** By how many scenarios. That one reaches it which was made for that does not make it less rare. */
+  /** How many scenarios have hit it. Scenarios that were aimed at the change are not counted, since they would make it look common. */
   readonly runs: number;
   readonly prefixes: readonly Omit<Prefix, 'weight'>[];
 }
 
-/** The methods of one build that the other lacks or has otherwise, and the shortest ways to them. */
+/** The methods of one build that are missing or different in the other, and the shortest scenarios that reach them. */
 export class Edits {
   readonly changed: readonly ChangedMethod[];
   /** The last step in which the latest run has entered a method of the changed files that no run had entered. */

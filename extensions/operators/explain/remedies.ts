@@ -1,3 +1,7 @@
+/**
+ * The steps that `explain` can advise an operator to take, each with its text and its SQL statements.
+ */
+
 import { doubleQuoted } from '../../../adapters/starrocks/statements/quoting.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../reports/text.ts';
@@ -8,13 +12,13 @@ import { adviceForDead, objectionIn } from './problems/heartbeats.ts';
 import type { Setting, Statement } from './statements.ts';
 import { backendsText, distinct, ofBackends } from './words.ts';
 
-/** What the model was made to do, as an operator does it to these tablets. */
+/** Turns an action that has helped in the model into the step that an operator takes on the real cluster. */
 export function stepOf(evidence: Evidence, { act, backends, count }: Measure, tablets: readonly SeenTablet[]): Step {
-  if (act === 'start backends') return revival(evidence, backends);
-  if (act === 'cancel decommission') return keeping(evidence, backends);
+  if (act === 'start backends') return startBackendsStep(evidence, backends);
+  if (act === 'cancel decommission') return cancelDecommissionStep(evidence, backends);
   if (act === 'add backends') return addition(count);
   if (act === 'free disks') return roomOn(backends);
-  if (act !== 'end schema change') return mending(backends);
+  if (act !== 'end schema change') return fixBackendsStep(backends);
   const stateAt = (home: Home) =>
     evidence.catalog.tables.findLast((table) => mayBeSame(table.home, home))?.home.tableState;
   return endingOfChanges(
@@ -22,17 +26,19 @@ export function stepOf(evidence: Evidence, { act, backends, count }: Measure, ta
   );
 }
 
+/** Advises adding backends. */
 export function addition(count = 1): Step {
   const text = `add ${counted(count, 'backend')} on ${count === 1 ? 'a host of its own' : 'hosts of their own'}`;
   return { act: 'add backends', count, text, statements: [`ALTER SYSTEM ADD BACKEND ${ANY_ADDRESS}`] };
 }
 
-export function mending(backends: readonly number[]): Step {
+/** Advises looking for the error of backends that are alive, but fail their work. */
+export function fixBackendsStep(backends: readonly number[]): Step {
   const text = `look for the error in be.WARNING of ${backendsText(backends)}, and fix it or restart the backend`;
   return { act: 'mend backends', backends, text };
 }
 
-/** The trash of a backend may have the last copy of a tablet. */
+/** Advises making room on disks. It never suggests emptying the trash of a backend, which may have the last copy of a tablet. */
 export function roomOn(backends: readonly number[]): Step {
   const text = `make room on the disks of ${backendsText(backends)}: enlarge them, or move logs and files of other programs elsewhere`;
   return { act: 'free disks', backends, text };
@@ -41,7 +47,7 @@ export function roomOn(backends: readonly number[]): Step {
 /** What CANCEL calls the job that puts a table into each state. It is refused for any other job. */
 const jobs = { SCHEMA_CHANGE: 'COLUMN', WAITING_STABLE: 'COLUMN', ROLLUP: 'ROLLUP', OPTIMIZE: 'OPTIMIZE' } as const;
 
-/** For these tables, or for one that the text does not name. */
+/** Advises ending the schema changes of these tables. Without a table, the statement has a placeholder for its name. */
 export function endingOfChanges(homes: readonly Home[]): Step {
   const tables: readonly Home[] = homes.length === 0 ? [{}] : homes;
   const statements = tables.flatMap(({ tableState = 'SCHEMA_CHANGE', ...home }) =>
@@ -58,7 +64,8 @@ export function endingOfChanges(homes: readonly Home[]): Step {
 
 const ANY_ADDRESS = '"<host>:<heartbeat port>"';
 
-export function keeping({ backends }: Evidence, ids: readonly number[]): Step {
+/** Advises keeping backends that are being decommissioned. */
+export function cancelDecommissionStep({ backends }: Evidence, ids: readonly number[]): Step {
   const addresses = ids.map((id) => {
     const backend = backends.find((each) => each.id === id);
     const port = backend?.row.id('HeartbeatPort');
@@ -86,8 +93,8 @@ export function diskReturn(disks: Evidence['disks']): Step {
   return { act: 'free disks', backends, text };
 }
 
-/** A backend that counts as dead may be running already, or be unable to start. */
-export function revival({ backends, messages }: Evidence, ids: readonly number[]): Step {
+/** Advises starting dead backends. One that counts as dead may already be running, or be unable to start, and then gets other advice. */
+export function startBackendsStep({ backends, messages }: Evidence, ids: readonly number[]): Step {
   const rowOf = (id: number) => backends.find((each) => each.id === id)?.row;
   const allRun = ids.every((id) => objectionIn(rowOf(id)));
   const groups = grouped(ids, (id) => adviceForDead(rowOf(id), messages) ?? '');

@@ -11,7 +11,7 @@ import { Network } from '../../host/network/network.ts';
 import { FAULT as CRASH_POINTS } from '../stores/crashPoints/step.ts';
 import { faults } from '../stores/faults/index.ts';
 
-/** The values and bound methods of a driver that has not been validated yet. */
+/** The values and bound methods of a driver. They come from a user's file and are validated later, so their types are unknown here. */
 export type Members = Readonly<Record<string, unknown>>;
 
 /** By the name of each fault that was asked for: why it cannot be had, or undefined. */
@@ -19,7 +19,10 @@ export type Wanted = ReadonlyMap<string, string | undefined>;
 
 const nodesOf = ({ nodes }: Members): readonly string[] => (Array.isArray(nodes) ? nodes : []);
 
-/** By the names of the faults, each with the method that a driver may have instead. */
+/**
+ * The faults that the kit can add to a driver, by their names. Each entry says how to make the fault's methods, and names
+ * the `method` by which a driver shows that it injects the fault itself.
+ */
 export const supplies = new Map(
   faults.flatMap(({ name, needs: [method], supply }) =>
     supply && method ? [[name, { ...supply, method }] as const] : [],
@@ -88,7 +91,7 @@ export function membersIn(driver: unknown): Members {
   return members;
 }
 
-/** The driver with the methods of the wanted faults, and with the reasons for those that cannot be had. */
+/** A copy of the driver that also has the methods of the wanted faults. Under `unavailable` it says why any could not be added. */
 export function supplied(driver: Members, machine: Machine, wanted: Wanted): Members {
   const [added, unavailable] = [{}, { ...Object(driver.unavailable) }];
   const values = { nodes: nodesOf(driver), settleMs: Number(driver.settleMs) };

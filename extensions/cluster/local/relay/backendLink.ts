@@ -1,3 +1,9 @@
+/**
+ * Injects faults into the messages between a real frontend and one real backend, by holding, dropping or repeating them.
+ *
+ * A switch is a fault that a scenario has turned on for this backend, such as `publish stalls`. It lasts until it is turned off.
+ */
+
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { delaysMs } from '../../../simulation/backends/agent.ts';
@@ -32,7 +38,8 @@ export class BackendLink {
   readonly #alterMs: number;
   /** Type and signature of each task that is held. The frontend sends it again, since the backend does not report it. */
   readonly #held = new Set<string>();
-  #life = newLife();
+  /** Aborts all delays of held messages when the backend is killed. */
+  #untilKilled = newAbortController();
   #delays = 0;
 
   /**
@@ -46,13 +53,13 @@ export class BackendLink {
 
   /** Fires when the backend is killed. */
   get killed(): AbortSignal {
-    return this.#life.signal;
+    return this.#untilKilled.signal;
   }
 
   /** Drops what is held, as a backend that is killed forgets its tasks. */
   forget(): void {
-    this.#life.abort();
-    this.#life = newLife();
+    this.#untilKilled.abort();
+    this.#untilKilled = newAbortController();
   }
 
   /** A call of the backend. Tasks that must wait are taken out, and sent when their time has come. */
@@ -120,10 +127,11 @@ export class BackendLink {
   }
 }
 
-function newLife(): AbortController {
-  const life = new AbortController();
-  setMaxListeners(0, life.signal);
-  return life;
+/** Any number of held messages may listen to it. */
+function newAbortController(): AbortController {
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal);
+  return controller;
 }
 
 /** Up to 3.4 a backend sends its reports. Later frontends ask for them. */

@@ -26,7 +26,7 @@ import {
   stuck,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { addition, keeping, revival, settingStep } from '../remedies.ts';
+import { addition, cancelDecommissionStep, settingStep, startBackendsStep } from '../remedies.ts';
 import { causedBy, leaves } from '../rules.ts';
 import { backendsText, backendsThat, durationText, idsOf } from '../words.ts';
 import { hasColocation } from './beyond.ts';
@@ -64,8 +64,8 @@ export function shortageRemedies(evidence: Evidence, wanted: number): readonly R
   const dead = deadIds(evidence.backends.filter(({ decommissioned }) => !decommissioned));
   const leaving = idsOf(evidence.backends.filter(({ alive, decommissioned }) => alive && decommissioned));
   return [
-    dead.length >= lacking && revival(evidence, dead),
-    leaving.length >= lacking && keeping(evidence, leaving),
+    dead.length >= lacking && startBackendsStep(evidence, dead),
+    leaving.length >= lacking && cancelDecommissionStep(evidence, leaving),
     // No new backend helps a tablet that lies on dead ones only.
     dead.length < wanted && addition(lacking),
   ].flatMap((step) => (step ? [[step]] : []));
@@ -114,7 +114,7 @@ function deadProblem(evidence: Evidence, dead: readonly SeenBackend[]): Problem 
       : `Replicas on a dead backend are neither read nor written. ${when} are made anew, where a complete copy lives and another backend is free. A tablet whose only replica lies there has no source and is never made anew, so keep the disks of the backend.`,
     clauses: ['R08'],
     outlook: { ...stuck, text: 'The frontend does not start a backend, and keeps a dead one on its list.' },
-    remedies: [[revival(evidence, shown.backends)]],
+    remedies: [[startBackendsStep(evidence, shown.backends)]],
     questions:
       dead.some(({ replicas }) => replicas !== 0) && evidence.tablets.size === 0 ? ask.unhealthy(evidence) : [],
     ...(objection && {

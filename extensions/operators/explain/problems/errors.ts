@@ -22,7 +22,7 @@ import {
   uncertain,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { mending } from '../remedies.ts';
+import { fixBackendsStep } from '../remedies.ts';
 import { tabletRules, writable } from '../rules.ts';
 import { agreeing, backendsText, backendsThat, distinct, idsOf, soMany, tabletsText } from '../words.ts';
 import { hasLabels } from './beyond.ts';
@@ -50,7 +50,7 @@ export function writeProblems(evidence: Evidence, reported: readonly Problem[]):
       why: writable,
       clauses: ['R02', 'R03'],
       outlook: uncertain('The next load shows whether the fault lasts.'),
-      remedies: [[mending(backends)]],
+      remedies: [[fixBackendsStep(backends)]],
       backends,
     },
   ];

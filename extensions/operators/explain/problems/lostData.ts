@@ -13,7 +13,7 @@ import {
 } from '../evidence/index.ts';
 import { advice, type Problem, type Remedy, type Step, uncertain } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { diskReturn, revival } from '../remedies.ts';
+import { diskReturn, startBackendsStep } from '../remedies.ts';
 import type { Statement } from '../statements.ts';
 import { durationText, idsOf, listed } from '../words.ts';
 import { REPORTED_MS } from './reachability.ts';
@@ -33,7 +33,7 @@ export function aboutLost(evidence: Evidence, tablets: readonly SeenTablet[]): P
     wait && `wait and ask again, because ${wait}`,
     ...holders.map((holder) => ifEmptied(evidence, holder)),
     offline.length > 0 && diskReturn(offline).text,
-    dead.length > 0 && `${revival(evidence, dead).text}, as it may have a copy`,
+    dead.length > 0 && `${startBackendsStep(evidence, dead).text}, as it may have a copy`,
     hasAllBackends &&
       holders.length < ids.size &&
       'copy the files of the backend that was dropped to a safe place, and add it again',

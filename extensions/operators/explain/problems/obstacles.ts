@@ -1,3 +1,7 @@
+/**
+ * Reads from the scheduler's tasks for a tablet why its repair does not get done.
+ */
+
 import { NO_DESTINATION } from '../../../../model/replication/choices/destinations.ts';
 import { NO_SOURCE } from '../../../../model/replication/choices/sources.ts';
 import { startDelayMs } from '../../../../model/replication/decisions/repairDelay.ts';
@@ -45,7 +49,7 @@ const reasons = [
 /** With these a task is cancelled because it is no longer needed (scheduler.md#outdated-tasks). */
 export const needless = /^tablet is healthy|does not exist|is dropped/;
 
-/** What stands in the way of a tablet by its tasks; undefined when they are all of the past. */
+/** What keeps a tablet from being repaired, according to its tasks, oldest first. Undefined if even the latest task is out of date. */
 export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[], isColocated: boolean): Obstacle | undefined {
   const task = tasks.at(-1);
   if (task === undefined || !isPresent(evidence, task)) return undefined;
@@ -53,11 +57,16 @@ export function obstacleOf(evidence: Evidence, tasks: readonly SeenTask[], isCol
     .slice(tasks.findLastIndex(({ state }) => state === 'FINISHED') + 1)
     .filter((each) => hasFailed(evidence, each));
   const last = failed.at(-1);
+  // The scheduler should have ended a clone that runs past its timeout.
   if (task.state === 'RUNNING' && isPast(task, LATE_MS)) return { kind: 'overdue', task, failed };
+  // The task is about location labels, which the model does not know, and no failed clone explains it.
   if (task.status === 'LOCATION_MISMATCH' && task.state !== 'RUNNING' && last === undefined)
     return { kind: 'location', task, failed };
+  // Only a task that has not got as far as a clone says in its message why it could not start.
   const reason = task.state === 'RUNNING' || task === last ? 'none' : reasonOf(task);
+  // The destinations of a colocated table follow other rules, so the usual advice would be wrong.
   if (reason === 'destination' && isColocated) return { kind: 'other', task, failed };
+  // Failed clones explain more than a wait for a slot does, but less than any other reason.
   if (last === undefined || (reason !== 'none' && reason !== 'slots')) return { kind: reason, task, failed };
   return { kind: hasTimedOut(last) ? 'timeouts' : 'failures', task: last, failed };
 }

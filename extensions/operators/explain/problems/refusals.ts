@@ -24,7 +24,7 @@ import {
   unknownOutlook,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { addition, revival, roomOn } from '../remedies.ts';
+import { addition, roomOn, startBackendsStep } from '../remedies.ts';
 import { agreeing, backendsThat, distinct, idsOf, listed } from '../words.ts';
 import { publishLogs } from './loads.ts';
 import { blocklisted } from './reachability.ts';
@@ -198,7 +198,7 @@ function placementRemedies(evidence: Evidence, hosts: number, wanted: number): r
     ...(evidence.hasAllBackends || evidence.hasNoBackend
       ? []
       : advised('if the cluster has backends that are not alive, bring them back')),
-    ...(dead.length >= wanted - hosts ? [[revival(evidence, dead)]] : []),
+    ...(dead.length >= wanted - hosts ? [[startBackendsStep(evidence, dead)]] : []),
     [addition(wanted - hosts)],
     ...(hosts === 0 ? [] : advised(small)),
   ];

@@ -19,7 +19,7 @@ import {
   unknownOutlook,
 } from '../problem.ts';
 import * as ask from '../questions.ts';
-import { endingOfChanges, mending, restartLeader, roomOn, settingStep } from '../remedies.ts';
+import { endingOfChanges, fixBackendsStep, restartLeader, roomOn, settingStep } from '../remedies.ts';
 import { causedBy, placeable, readable, tabletRules } from '../rules.ts';
 import { agreeing, backendsText, backendsThat, distinct, durationText, idsOf, soMany, tabletsText } from '../words.ts';
 import { shortageRemedies } from './backends.ts';
@@ -282,7 +282,7 @@ function failingProblem(evidence: Evidence, ids: readonly number[], obstacles: O
     return { ...base, ...asking(ask.repeated(ask.tasks('history'), 'if you ask again in some minutes')) };
   const others = surplus(involved, backends);
   const text = `if clones go on failing, do the same at their other end, on ${backendsText(others)}`;
-  const steps = [mending(backends), ...(others.length === 0 ? [] : [{ ...mending(others), text }])];
+  const steps = [fixBackendsStep(backends), ...(others.length === 0 ? [] : [{ ...fixBackendsStep(others), text }])];
   return {
     ...base,
     cause: timesOut ? 'clones-time-out' : 'clones-fail',

@@ -9,7 +9,7 @@ import { type SharedLook, SharedReader } from '../../../../adapters/starrocks/sh
 import { EPOCH_MS } from '../../../../model/views/columns.ts';
 import { type Cluster, JOBS } from './cluster.ts';
 import { withStore } from './store.ts';
-import type { Course, Job } from './waiting.ts';
+import type { Job, JobActivity } from './waiting.ts';
 
 /** While the store is held, a job comes to a halt after fewer steps. */
 const MOST_LOOKS = 8;
@@ -72,7 +72,7 @@ export class ClusterReader {
   }
 
   /** The little that a wait goes by. */
-  async course(): Promise<Course> {
+  async course(): Promise<JobActivity> {
     const { ground, locations } = this.#cluster;
     const jobs = await this.jobs();
     const listing = await withStore(ground.store, (objects) => objects.list(locations.prefix));

@@ -73,7 +73,14 @@ export class Waiter {
     if (!leader.isUp || view === undefined) return;
     const startMs = performance.now();
     if (this.#isOn && view.intervalMs <= limitMs) await this.#hasten();
-    const wait = { ...view, startMs, limitMs, hasFailed, isOn: this.#isOn, garbageMs: this.#garbageMs() };
+    const wait = {
+      ...view,
+      startMs,
+      limitMs,
+      hasFailed,
+      isOn: this.#isOn,
+      cleanUpDeadlineMs: this.#cleanUpDeadlineMs(),
+    };
     const hasEnded = async () => gate.faults.isHanging || isOver(wait, await this.#clusterReader.course()) || undefined;
     await sleep(POLL_MS);
     await eventually(startMs + limitMs - performance.now(), hasEnded, POLL_MS, 3 * POLL_MS);
@@ -103,7 +110,7 @@ export class Waiter {
     };
   }
 
-  #garbageMs(): number {
+  #cleanUpDeadlineMs(): number {
     const { dropObject, writeTable } = this.#garbage;
     return ROUND_MS + Math.max(writeTable, Math.min(dropObject + ERASING_MS, Math.max(dropObject, this.#quickMs())));
   }

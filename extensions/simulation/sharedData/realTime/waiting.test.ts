@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Course, isOver, type Wait } from './waiting.ts';
+import { isOver, type JobActivity, type Wait } from './waiting.ts';
 
 const jobs = (...states: readonly string[]) => states.map((STATE, nth) => ({ SNAPSHOT_NAME: `s${nth}`, STATE }));
 const tidy = jobs('DELETED', 'FINISHED');
@@ -10,18 +10,18 @@ const wait: Wait = {
   isOn: true,
   hasFailed: false,
   intervalMs: 600_000,
-  garbageMs: 0,
+  cleanUpDeadlineMs: 0,
 };
-const course: Course = { nowMs: 1_000, jobs: tidy, usedMs: 0, isArmed: false, stored: new Set(['s1']) };
+const course: JobActivity = { nowMs: 1_000, jobs: tidy, usedMs: 0, isArmed: false, stored: new Set(['s1']) };
 const both = new Set(['s0', 's1']);
 
-test.each<[string, boolean, Partial<Wait>, Partial<Course>]>([
+test.each<[string, boolean, Partial<Wait>, Partial<JobActivity>]>([
   ['nothing is left to happen', true, {}, {}],
   ['a job is under way', false, {}, { jobs: jobs('FINISHED', 'UPLOADING') }],
   ['the store has just been used', false, {}, { usedMs: 900 }],
   ['an old snapshot has files', false, {}, { stored: both }],
   ['a snapshot is left after OFF', false, { isOn: false }, {}],
-  ['a dropped table may be erased soon', false, { garbageMs: 30_000 }, {}],
+  ['a dropped table may be erased soon', false, { cleanUpDeadlineMs: 30_000 }, {}],
   ['a job is due', false, { intervalMs: 10_000 }, {}],
   ['a job would be due but for OFF', false, { intervalMs: 1_000, isOn: false, jobs: [] }, { jobs: [] }],
   [

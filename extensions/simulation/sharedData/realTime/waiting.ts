@@ -1,13 +1,17 @@
+/**
+ * Decides when a scenario's wait may end early on a shared-data frontend in real time, because nothing more will happen in it.
+ */
+
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 
-/** What decides whether a wait goes on. Times are as `performance.now()` counts. */
-export interface Course {
+/** What the snapshot jobs are doing at one moment of a wait. All times are values of `performance.now()`. */
+export interface JobActivity {
   readonly nowMs: number;
   /** The names and states of the jobs. */
   readonly jobs: readonly Job[];
   /** When the frontend used the store last. */
   readonly usedMs: number;
-  /** A request is still to fail. */
+  /** `failStore` has chosen a request that has not come yet. */
   readonly isArmed: boolean;
   /** The names of the snapshots that have files. */
   readonly stored: ReadonlySet<string>;
@@ -24,8 +28,8 @@ export interface Wait {
   /** A request has just failed. */
   readonly hasFailed: boolean;
   readonly intervalMs: number;
-  /** Until then the frontend may come to delete what was dropped or replaced. */
-  readonly garbageMs: number;
+  /** Until this time, the frontend may still delete the files of data that was dropped or replaced. */
+  readonly cleanUpDeadlineMs: number;
 }
 
 /** A job shows FINISHED before it cleans up, so only silence tells that it is over. */
@@ -34,13 +38,13 @@ const QUIET_MS = 700;
 const START_MS = 2_000;
 
 /** Whether a wait is over before its time: a job or a failure has come to its end, or nothing more will happen. */
-export function isOver(wait: Wait, course: Course): boolean {
-  const { nowMs, jobs, usedMs } = course;
+export function isOver(wait: Wait, activity: JobActivity): boolean {
+  const { nowMs, jobs, usedMs } = activity;
   if (jobs.some(isUnderWay) || nowMs - Math.max(usedMs, wait.hasFailed ? wait.startMs : 0) < QUIET_MS) return false;
-  if (course.isArmed && wait.isOn && wait.intervalMs <= START_MS) return false;
+  if (activity.isArmed && wait.isOn && wait.intervalMs <= START_MS) return false;
   const ended = new Set(wait.jobs.filter((job) => !isUnderWay(job)).map(({ SNAPSHOT_NAME }) => SNAPSHOT_NAME));
   if (wait.hasFailed || jobs.some(({ SNAPSHOT_NAME }) => !ended.has(SNAPSHOT_NAME))) return true;
-  return !mayStartJob(wait, nowMs) && nowMs > wait.garbageMs && !hasSurplus(wait, course);
+  return !mayStartJob(wait, nowMs) && nowMs > wait.cleanUpDeadlineMs && !hasSurplus(wait, activity);
 }
 
 /** While snapshots are off, one interval shows that none starts. */
@@ -48,7 +52,7 @@ function mayStartJob({ intervalMs, limitMs, isOn, startMs }: Wait, nowMs: number
   return intervalMs <= limitMs && (isOn || nowMs < startMs + intervalMs + START_MS);
 }
 
-function hasSurplus({ isOn }: Wait, { jobs, stored }: Course): boolean {
+function hasSurplus({ isOn }: Wait, { jobs, stored }: JobActivity): boolean {
   const kept = isOn ? jobs.findLast(({ STATE }) => STATE === 'FINISHED') : undefined;
   return jobs.some((job) => job !== kept && (job.STATE === 'FINISHED' || stored.has(job.SNAPSHOT_NAME)));
 }

@@ -1,14 +1,16 @@
+/**
+ * Building blocks for scripts that stop a snapshot job at an exact step, on a frontend that runs in real time.
+ *
+ * The frontend reaches its object store through the kit's proxy. A request that `failStore` has chosen does not fail at once:
+ * the proxy holds it, and so the job hangs. The next wait makes that request fail, while `heal` lets it through.
+ * A wait ends early when a request hangs or a job ends. So a script reaches the same step however fast the machine is.
+ */
+
 import type { Observation } from '../../../../../adapters/adapter.ts';
 import { createObject, heal, snapshotInterval, times, wait } from '../../../../../model/commands/script.ts';
 import type { Command } from '../../../../../model/scenario.ts';
 import type { ClusterObject } from '../../../../../model/snapshot/commands.ts';
 import type { SharedDataView } from '../../../../../model/views/sharedData.ts';
-
-/**
- * The words of scripts for a frontend whose store is the kit's. There a request that is to fail hangs first, and a wait ends when one hangs,
- * when a job has ended, or when nothing is left to happen. So a script meets each step of a job for certain, however fast the machine is.
- * With `heal` a request that hangs goes on, and a frontend that is down starts.
- */
 
 type Request = Extract<Command, { do: 'failStore' }>['request'];
 
@@ -34,7 +36,7 @@ export function jobUntilDeletion(nth: number): readonly Command[] {
 /** One job, from its start to its end. */
 export const oneJob: readonly Command[] = [...jobUntilFile(1), heal, next];
 
-/** One job after the other fails at its nth file. Each is armed while the one before hangs, so that no job gets through in between. */
+/** Makes successive jobs fail, each at the file with the given number. The next fault is set while a job still hangs, so that no job succeeds in between. */
 export function jobsFailingAt(first: number, ...others: readonly number[]): readonly Command[] {
   const further = others.flatMap((nth) => [failing('put', nth), next]);
   return [failing('put', first), hurry, next, ...further, pause, next, heal];
@@ -50,7 +52,7 @@ export function create(...objects: readonly ClusterObject[]): readonly Command[]
   return objects.map(createObject);
 }
 
-/** Tells a situation by what is seen after a command. */
+/** Makes the test for a situation that shows in the view after a command. */
 export function seen(isSuch: (view: SharedDataView) => boolean): (before: Observation, after: Observation) => boolean {
   return (_, { sharedData }) => sharedData !== undefined && isSuch(sharedData);
 }
