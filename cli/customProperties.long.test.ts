@@ -14,7 +14,7 @@ const certifyInto = (out: string, ...more: readonly string[]) =>
 const fixtureIn = (out: string): string => join(out, 'counterexamples/X-1/fixture.json');
 
 test('the manual shows the example as it is, and the reference keeps it', async () => {
-  expect(readFileSync('docs/customProperties.md', 'utf8')).toContain(readFileSync(EXAMPLE, 'utf8'));
+  expect(readFileSync('docs/reference/typescript.md', 'utf8')).toContain(readFileSync(EXAMPLE, 'utf8'));
   expect(await certify('memory', [...defined, ...small])).toMatchObject({ code: 0 });
   expect((await certify('memory', [...defined, '--list'])).out).toMatch(/X-1 +a backend that is being/);
 });

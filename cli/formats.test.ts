@@ -1,4 +1,4 @@
-/** Holds the table in `docs/reference/reports.md#what-each-target-supports` against the command line. */
+/** Holds the table in `docs/nightly.md#what-each-target-supports` against the command line. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import { exits } from './exits.ts';
 import { parseTarget, targetForms } from './targets/registry.ts';
 import { tabletproof } from './testing/judging.ts';
 
-const manual = readFileSync('docs/reference/reports.md', 'utf8');
+const manual = readFileSync('docs/nightly.md', 'utf8');
 const [page = ''] = /^### What each target supports\n.*?^## /ms.exec(manual) ?? [];
 const [heads = [], , ...rows] = (page.match(/^\|.*/gm) ?? []).map((line) =>
   line.toLowerCase().slice(2, -2).split(' | '),

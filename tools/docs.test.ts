@@ -14,11 +14,11 @@ describe('generated pages say what the code says', () => {
 
 describe('generated pages', () => {
   test.each([
-    ['docs/contributing/mutants.md', ['Conforming implementations', 'https://github.com/']],
+    ['adapters/mutants/README.md', ['Conforming implementations', 'https://github.com/']],
     ['docs/starrocks/releases.md', ['hint-lasts-seconds', 'starrocks-3.4']],
-    ['docs/contributing/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
+    ['docs/starrocks/profiles.md', ['checkerIntervalMs', '20,000', '**900,000**', 'without a field']],
     ['docs/reference/properties.md', ['WQ-1', 'SL-4', '(convention)', '#write-quorum', 'R03', 'S16']],
-    ['docs/reference/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
+    ['docs/starrocksManual/views.md', ['ADMIN SHOW REPLICA STATUS', 'IsSetBadForce', 'releases', "SHOW PROC '/dbs'"]],
   ])('%s holds something of each kind', (path, words) => {
     const page = generatedPages.find((candidate) => candidate.path === path)?.render() ?? '';
     for (const word of words) expect(page).toContain(word);

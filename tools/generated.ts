@@ -39,15 +39,15 @@ export interface GeneratedPage {
 
 /** Every generated page. A new one is one more line here; `npm run docs` writes them and a test finds stale ones. */
 export const generatedPages: readonly GeneratedPage[] = [
-  { path: 'docs/reference/action.md', render: renderAction },
-  { path: 'docs/reference/bugs.md', render: renderBugs },
+  { path: 'docs/starrocksManual/action.md', render: renderAction },
+  { path: 'docs/starrocksManual/bugs.md', render: renderBugs },
   { path: 'docs/reference/fixedScenarios.md', render: renderFixedScenarios },
   { path: 'docs/starrocks/releases.md', render: renderReleases },
   { path: 'fixtures/deviations/habits/README.md', render: renderRecognition },
-  { path: 'docs/contributing/mutants.md', render: renderMutants },
-  { path: 'docs/contributing/profiles.md', render: renderProfiles },
+  { path: 'adapters/mutants/README.md', render: renderMutants },
+  { path: 'docs/starrocks/profiles.md', render: renderProfiles },
   { path: 'docs/reference/properties.md', render: renderProperties },
-  { path: 'docs/reference/views.md', render: renderViews },
+  { path: 'docs/starrocksManual/views.md', render: renderViews },
   {
     path: 'docs/examples/containers/starrocks.yaml',
     render: () => renderContainers('starrocks', starrocks),

@@ -1,8 +1,9 @@
 // @ts-check
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withPackedLinks } from './packedLinks.js';
 
 // `npm pack` on a copy whose package.json has no scripts. An installation from git needs `prepare`, but npm would warn of it in a tarball too.
 
@@ -17,6 +18,9 @@ const folders = manifest.files
 const copy = mkdtempSync(join(tmpdir(), 'tabletproof-pack-'));
 try {
   for (const name of new Set([...folders, 'README.md', 'LICENSE'])) cpSync(name, join(copy, name), { recursive: true });
+  const pages = readdirSync(copy, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+  for (const page of pages)
+    writeFileSync(join(copy, page), withPackedLinks(manifest.files, page, readFileSync(page, 'utf8')));
   writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2));
   process.exitCode =
     spawnSync(process.execPath, [npm, 'pack', copy, ...process.argv.slice(2)], { stdio: 'inherit' }).status ?? 1;

@@ -6,7 +6,7 @@ const intro = `A clause is one thing that the StarRocks documentation promises, 
 tablets, S01 to S16 about cluster snapshots. The documentation of 4.0 adds R32 to R34 and S17 to S21, which only the profile
 \`documented-4.0\` checks. \`npx tabletproof spec R05\` prints where the reference model implements that clause, which deliberate bugs break it, and which saved scenarios show those bugs.
 
-A clause counts as covered if the reference model implements it, a property checks it, that property catches a [mutant](../contributing/mutants.md) which breaks the clause,
+A clause counts as covered if the reference model implements it, a property checks it, that property catches a [mutant](../../adapters/mutants/README.md) which breaks the clause,
 a saved scenario shows that mutant, and the clause can be checked over the MySQL protocol too. \`npx tabletproof spec --coverage\` counts the covered clauses.`;
 
 /** The section of `docs/reference/properties.md` that says what the kit has for each clause. */

@@ -12,12 +12,12 @@ In real time, the kit makes up to three attempts at each scenario. In \`report.j
 const legend = `A correct system may never reach a goal that is marked as optional, so a promise can pass without it. The scenario of an optional goal must still run to its end.
 
 The report says that a run "would have caught" a bug of this table only if the run reached that goal, and the property in parentheses passed.
-The kit's own tests verify each of these claims: they plant the bug in the reference model as a [mutant](../contributing/mutants.md), and check that the scenario catches it wherever the replicas are placed.
+The kit's own tests verify each of these claims: they plant the bug in the reference model as a [mutant](../../adapters/mutants/README.md), and check that the scenario catches it wherever the replicas are placed.
 A bug that needs more than the goal describes, such as a race or a tenth write, can be found only by the random scenarios.`;
 
 const limits = `## Limits
 
-- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. A running StarRocks cluster gets no additional scenarios. It gets the other fixed scenarios, and [scripted scenarios](../contributing/realTimeSearch.md#scripted-scenarios) that are written for real time.
+- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. A running StarRocks cluster gets no additional scenarios. It gets the other fixed scenarios, and [scripted scenarios](../../engine/realTime/README.md#scripted-scenarios) that are written for real time.
 - On a running cluster, the fixed scenarios need three backends, and **they crash all of those backends at once**. \`--without crashBackend\` prevents that, but the promises concerned then stay \`unknown\`.
 - If the kit starts two clusters, it runs the fixed scenarios on one of them, and begins the scripted scenarios on the other at the same time.
 - In real time, a scenario does not wait for an interval or timeout of your system that is longer than five minutes. With a \`--time\` of more than an hour, it waits up to a twelfth of that time. If an interval is too long, the kit names the setting that you should shorten.

@@ -7,7 +7,7 @@ import { markdown, markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { coverageSection } from './renderCoverage.ts';
 
-const intro = `These are the properties that the kit checks against its reference model. The [glossary](glossary.md) explains their terms. "FE" is a frontend, and "ON" and "OFF" mean that automated snapshots are switched on or off.
+const intro = `These are the properties that the kit checks against its reference model. The [glossary](../howItWorks.md#glossary) explains their terms. "FE" is a frontend, and "ON" and "OFF" mean that automated snapshots are switched on or off.
 
 A property is required (a MUST) unless it is marked as a SHOULD. A failure of either kind fails the run. For a certificate, the run must also have put each MUST to the test.
 If a target lacks a command that a property needs, the property's verdict is **unknown**, and never a pass.

@@ -6,7 +6,7 @@ import { markdownTable } from '../reports/text.ts';
 import { page } from './page.ts';
 import { profilesSection } from './renderProfiles.ts';
 
-const intro = `A [deviation list](../reference/deviations.md) names these under the key \`habits\`. Each name links to its description, and [bugs.md](../reference/bugs.md) has the harm and the fixtures.
+const intro = `A [deviation list](../reference/deviations.md) names these under the key \`habits\`. Each name links to its description, and [bugs.md](../starrocksManual/bugs.md) has the harm and the fixtures.
 A **bold** one also tolerates lost rows. [A table](../../fixtures/deviations/habits/README.md) says how each is recognised, and what is no longer checked after it.`;
 
 const releases = Object.values(profiles).filter(isRelease);
@@ -24,13 +24,13 @@ export function renderReleases(): string {
     'No simulation of a frontend has shown these. They are tolerated only on a model with the capability `laws`, such as `memory:starrocks-main`:',
     tableOf('unreproduced'),
     '## Not tolerated on the virtual clock',
-    'With replicas, the [simulation](../reference/simulation.md) tolerates only consequences that were reproduced there. So these fail a run:',
+    'With replicas, the [simulation](../starrocksManual/simulation.md) tolerates only consequences that were reproduced there. So these fail a run:',
     markdownTable(['deviation', 'kinds of failure'], habits.flatMap(rowsNotWhenStepped)),
     'If your release shows one of them, check it with `?clock=real`, or [list them](../reference/deviations.md#the-file) under `deviations`.',
   );
 }
 
-const recognition = `A [known deviation](../../../docs/contributing/tolerating.md#recognising-a-cause) is tolerated only if the run shows its cause. It is recognised by:
+const recognition = `A [known deviation](../../../engine/tolerating/README.md#recognising-a-cause) is tolerated only if the run shows its cause. It is recognised by:
 
 - **profile**: the same step passes when it is checked against the profile of the release.
 - **kind**: the property has a kind of failure for this cause alone.

@@ -15,7 +15,7 @@ interface DocumentedView {
   readonly columns: Readonly<Record<string, DocumentedColumn>>;
 }
 
-const intro = `A [server that you check over the MySQL protocol](sqlTargets.md) must answer each statement below with the listed columns. It may have further columns between them, since the kit finds columns by their names.
+const intro = `A [server that you check over the MySQL protocol](../reference/sqlTargets.md) must answer each statement below with the listed columns. It may have further columns between them, since the kit finds columns by their names.
 Columns that are marked "releases" exist in releases of StarRocks, but not in its documentation, so the profile \`documented-3.4\` does not require them.
 
 A column of the type text may be NULL. A column whose type has a question mark may be NULL or \`N/A\`. The documentation shows a missing time as \`N/A\`, and releases show it as NULL.
@@ -31,7 +31,7 @@ const typeNames: Readonly<Record<string, string>> = {
   'yyyy-MM-dd HH:mm:ss, NULL or N/A': 'time?',
 };
 
-/** `docs/reference/views.md`: the columns of every view. */
+/** `docs/starrocksManual/views.md`: the columns of every view. */
 export function renderViews(): string {
   // By name: in which order a module lists its exports depends on who loads it.
   const views = [replication, catalog, snapshot]

@@ -193,5 +193,7 @@ describe('shards', () => {
 
 test('the architecture page shows this toy', () => {
   const source = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-  expect(source('../../docs/architecture.md')).toContain(source('./testing/toy.ts').replaceAll('../../../', '../../'));
+  expect(source('../../engine/search/README.md')).toContain(
+    source('./testing/toy.ts').replaceAll('../../../', '../../'),
+  );
 });

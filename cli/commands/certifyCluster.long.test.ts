@@ -34,7 +34,7 @@ function onRelease(use: Use, settings: ServeOptions['settings'] = []): Promise<v
 
 /** The arguments of the command for such a target in the manual's pages for clusters, with other values for some options. */
 function documented(target: string, values: Readonly<Record<string, string>>): readonly string[] {
-  const page = ['docs/targets/mysql.md', 'docs/targets/starrocksContainers.md']
+  const page = ['docs/starrocksManual/mysql.md', 'docs/starrocksManual/cluster.md']
     .map((path) => readFileSync(join(root, path), 'utf8'))
     .join('\n');
   const commands = [...page.matchAll(/^npx tabletproof ([^`]*)\n```/gm)].map(([, command = '']) => command);

@@ -194,10 +194,8 @@ describe.skipIf(!isPythonThere)('the example in Python', () => {
     },
   );
 
-  it('answers what docs/targets/stdio.md and docs/reference/protocol.md show', () => {
-    const page = ['targets/stdio.md', 'reference/protocol.md']
-      .map((name) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8'))
-      .join('\n');
+  it('answers what docs/reference/protocol.md shows', () => {
+    const page = readFileSync(new URL('../../docs/reference/protocol.md', import.meta.url), 'utf8');
     const [, conversation = ''] = /```text\n(> {"id":1,"ask":"hello".*?)```/s.exec(page) ?? [];
     const linesOf = (who: string): string[] =>
       conversation.split('\n').flatMap((line) => (line.startsWith(`${who} `) ? [line.slice(2)] : []));

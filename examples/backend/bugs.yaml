@@ -1,4 +1,4 @@
-# The bugs of the backend, the worst first. `npm run docs` adds them to docs/reference/bugs.md.
+# The bugs of the backend, the worst first. `npm run docs` adds them to docs/starrocksManual/bugs.md.
 # tools/bugs/backend.ts describes the fields. A bug's title is that of its report.
 
 - report: backend/power-loss-takes-back-a-task

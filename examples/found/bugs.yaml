@@ -1,4 +1,4 @@
-# The bugs that the fixtures of this folder show, the worst first. `npm run docs` makes docs/reference/bugs.md from this file.
+# The bugs that the fixtures of this folder show, the worst first. `npm run docs` makes docs/starrocksManual/bugs.md from this file.
 # fixtures/bugs.ts describes the fields.
 
 - title: After a commit over a dropped partition, the next load is discarded on every replica

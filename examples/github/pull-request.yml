@@ -1,4 +1,4 @@
-# For .github/workflows/ of a fork of StarRocks: compares each pull request with its base. docs/targets/frontend.md explains it.
+# For .github/workflows/ of a fork of StarRocks: compares each pull request with its base. docs/starrocksManual/frontend.md explains it.
 name: tabletproof
 on:
   pull_request:

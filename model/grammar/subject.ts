@@ -2,7 +2,7 @@ import type { Rules } from './patterns.ts';
 
 /**
  * The statements about one kind of object. Stored fixtures hold their text, so patterns may be added or widened, but never narrowed.
- * docs/contributing/grammar.md says what no pattern may do.
+ * model/grammar/README.md says what no pattern may do.
  */
 export interface Subject {
   /** They create its objects, in this order. */

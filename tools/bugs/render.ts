@@ -7,13 +7,13 @@ import { type BugRow, causesOf, isHeadline, isSevere } from './row.ts';
 
 const legend = `The tables use these words:
 
-- **Backend** marks a bug in StarRocks' C++ backend, found with [real backends](../targets/backend.md). All other bugs are in the frontend, and were found with simulated backends.
-- **Needs** says what must happen for the bug to show. A *load* is a write, and the [glossary](glossary.md#starrocks) has the other terms.
+- **Backend** marks a bug in StarRocks' C++ backend, found with [real backends](backend.md). All other bugs are in the frontend, and were found with simulated backends.
+- **Needs** says what must happen for the bug to show. A *load* is a write, and the [glossary](../howItWorks.md#glossary) has the other terms.
 - **Seen on** names the unmodified builds on which the bug showed. "All" means 3.4.3, 3.5.2, 2025-12 and 2026-04. The two months stand for the main branch at the commits \`de0fe4a\` and \`782d218\`. Other builds may have the bug too.
 - **Fixed in** names the first build that is known to have a fix. If a bug that loses rows or leaves something stuck has no such note, its cause is still in the source of 2026-04.
 - **Real cluster** says whether [a cluster of 3.4.3 with real backends](#on-a-real-cluster) showed the bug too, or why none has. "Only real backends" means that the kit itself sent the tasks to real backends. According to its source, a real frontend can send the same tasks.
 - **On 4.1** is the result of trying the bug with real backends of 4.1. If that cell is empty, the bug has a known fix, and was not tried.
-- **Evidence** links the bug's report, the explanation of its cause, and its fixtures. Each fixture is named by the [property](properties.md) that it breaks. The reports of the first four tables are written so that they can be filed with StarRocks.`;
+- **Evidence** links the bug's report, the explanation of its cause, and its fixtures. Each fixture is named by the [property](../reference/properties.md) that it breaks. The reports of the first four tables are written so that they can be filed with StarRocks.`;
 
 const confirmedOn41 = `## Confirmed on 4.1
 
@@ -21,8 +21,8 @@ If several findings go back to the same method or field, they count as one bug a
 Each report contains a shell script that showed the bug without the kit, on a real cluster of \`branch-4.1\` at \`ad83983\` (March 2026).
 The backends of that cluster were [reduced builds](../results.md#tested-platforms), and for 18 of the 20 bugs the cluster's intervals were shortened.
 
-The column [harm](reports.md#harm) says what remained at the end of the bug's fixture. The shell scripts are less patient: they give the cluster at most two minutes to recover.
-To try a script on your own build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](../targets/cluster.md), runs the script, and exits with 1 if the bug shows.`;
+The column [harm](../triage.md#harm) says what remained at the end of the bug's fixture. The shell scripts are less patient: they give the cluster at most two minutes to recover.
+To try a script on your own build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](cluster.md), runs the script, and exits with 1 if the bug shows.`;
 
 const sections: readonly (readonly [harms: readonly BugRow['harm'][], heading: string, meaning: string])[] = [
   [
@@ -66,22 +66,22 @@ If you have no build of StarRocks, you can see many of these bugs in the [record
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](../targets/cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../results.md#tested-platforms) and shortened timings. The kit's own tests check [recordings](../../fixtures/staged/README.md) of those runs.
+[\`replay --target cluster:FOLDER\`](cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../results.md#tested-platforms) and shortened timings. The kit's own tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the shell script in the report showed the bug without the kit. It also means that a [control scenario](../../fixtures/controls) passed, which is the same scenario with one circumstance changed.
 
 On a real cluster, the harm is measured by what clients see about a minute after the faults have ended. It [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation. The tables then say "measured as stuck".`;
 
 const limits = `## Limits
 
-- The [harm](reports.md#harm) in the tables is the harm that the bug's fixture does. With one more fault, the same bug can do worse harm.
+- The [harm](../triage.md#harm) in the tables is the harm that the bug's fixture does. With one more fault, the same bug can do worse harm.
 - The harm of a backend's bug was not measured by waiting 20 minutes. A language model judged it, on the assumption that no frontend repairs the replica. The bug's report says what was tried.
-- The fixtures run with shortened intervals. The report of each bug from the simulation says whether the bug also shows with [StarRocks' default intervals](reports.md#default-timings). Three bugs did not: the two that need a stale tablet report, and the one that needs a second database of the same name.
+- The fixtures run with shortened intervals. The report of each bug from the simulation says whether the bug also shows with [StarRocks' default intervals](frontend.md#default-timings). Three bugs did not: the two that need a stale tablet report, and the one that needs a second database of the same name.
 - Causes, conditions and the grouping by cause and harm are model-labelled: a language model read them from the source and the runs.
 - "Without a known fix" means that no fix was found in a partial copy of StarRocks' issues and pull requests. It does not mean that nobody knew of the bug: the reports link related issues, and the cause of bug 5 was already known. Search again before you file a bug.
 - Two bugs have shown only on a real cluster of 4.1, and not in the simulation: [an expired task gives no reason](../../examples/reproduced/SC-8-expiry-without-a-reason.bug-report.md), and [a forgotten load blocks clones](../../examples/reproduced/CK-8-forgotten-load-blocks-clones.bug-report.md).
 - Three further bugs have no fixture: 4.1 [throws when it cancels a stream load](../../examples/reproduced/cancelled-stream-load-throws.bug-report.md), a compute node that runs during a restore [can leave every query failing](../starrocks/restore.md#nodes-and-volumes), and 3.4 and 3.5 [do not save \`max_filter_ratio\`](../starrocks/metadata.md#older-releases). [releases.md](../starrocks/releases.md#known-deviations) has other departures from the documentation.`;
 
-/** `docs/reference/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
+/** `docs/starrocksManual/bugs.md`: the bugs of `examples/found` and `examples/backend`, by harm. */
 export function renderBugs(): string {
   const bugs = [...knownBugs().map(frontendRow), ...backendBugs().map(backendRow)].sort(
     (one, other) => Number(other.on41 === 'reproduced') - Number(one.on41 === 'reproduced'),

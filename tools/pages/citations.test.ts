@@ -6,7 +6,7 @@ import { anchorsOf, proseOf } from './markdown.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 /** Comments name a page by its name alone: `loads.md#commit` is a section of `docs/starrocks/loads.md`. */
-const shelves = ['', 'docs', 'docs/reference', 'docs/starrocks', 'docs/contributing', 'docs/targets'];
+const shelves = ['', 'docs', 'docs/reference', 'docs/starrocks', 'docs/targets', 'model'];
 /** Files of a report, which no page is. */
 const written = ['report.md', 'trace.md', 'summary.md', 'bug-report.md', 'comparison.md'];
 
@@ -77,9 +77,7 @@ test('every page that a comment, a fault or a known deviation refers to exists',
 });
 
 test('every interpretation that a comment refers to exists', () => {
-  const known = new Set(
-    [...fileText('docs/contributing/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number),
-  );
+  const known = new Set([...fileText('model/interpretations.md').matchAll(/^(\d+)\. /gm)].map(([, number]) => number));
   const cited = files
     .filter((path) => path.endsWith('.ts'))
     .flatMap((path) =>

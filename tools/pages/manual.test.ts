@@ -1,9 +1,10 @@
-import { dirname, relative } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { exits } from '../../cli/exits.ts';
 import { run } from '../../cli/program.ts';
 import { anchorsOf } from './markdown.ts';
-import { pages } from './pages.ts';
+import { pages, root } from './pages.ts';
 
 /** The commits of StarRocks that identify a source or a build. */
 const starRocksCommits = ['ad83983', 'de0fe4a', '782d218', '70d1c24', '30ff8d1', '1ecbe55'];
@@ -19,11 +20,13 @@ const FORMATS_PAGE = 'fixtures/released/README.md';
 
 const docs = pages.filter(({ path }) => path.startsWith('docs/'));
 
-/** The indexes of the part of the documentation to which a page belongs. */
-function indexesOf(path: string): readonly string[] {
-  if (path.startsWith('docs/starrocks/')) return ['docs/starrocks/README.md'];
-  if (path.startsWith('docs/contributing/') || path === 'docs/architecture.md') return ['docs/contributing/README.md'];
-  return ['docs/README.md', 'docs/starrocks.md'];
+/** These pages only point to their successors, because messages of released kits name them. */
+const pointers = ['docs/targets/frontend.md', 'docs/targets/mysql.md'];
+
+/** The index of the part of the documentation to which a page belongs. */
+function indexOf(path: string): string {
+  const part = ['docs/starrocks/', 'docs/starrocksManual/'].find((folder) => path.startsWith(folder));
+  return `${part ?? 'docs/'}README.md`;
 }
 
 function textOf(wanted: string): string {
@@ -35,16 +38,31 @@ test('the README begins with how to start', () => {
 });
 
 test('the README counts the bugs as their generated list does', () => {
-  const [headline] = /\d+ bugs without .* lose rows/.exec(textOf('docs/reference/bugs.md')) ?? [];
+  const [headline] = /\d+ bugs without .* lose rows/.exec(textOf('docs/starrocksManual/bugs.md')) ?? [];
   expect(textOf('README.md')).toContain(`[${headline}]`);
 });
 
 test('the index of each part links all its pages', () => {
   const lists = (index: string, path: string): boolean =>
     path === index || textOf(index).includes(`](${relative(dirname(index), path)})`);
-  const unlisted = docs.filter(({ path }) => !indexesOf(path).some((index) => lists(index, path)));
+  const unlisted = docs.filter(({ path }) => !pointers.includes(path) && !lists(indexOf(path), path));
   expect(unlisted.map(({ path }) => path)).toEqual([]);
 });
+
+/** The names of the folders that lie directly in a folder of the repository. */
+function foldersIn(folder: string): readonly string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+}
+
+test.each(['properties', 'engine'].flatMap((top) => foldersIn(top).map((name) => `${top}/${name}`)))(
+  '%s has a README, which names its folders',
+  (folder) => {
+    const readme = textOf(`${folder}/README.md`);
+    expect(foldersIn(folder).filter((name) => !readme.includes(`\`${name}/\``))).toEqual([]);
+  },
+);
 
 // Messages, lists of deviations and example files of released kits name these places, and users have kept those.
 test.each([

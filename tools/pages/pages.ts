@@ -23,6 +23,9 @@ export const pages: readonly Page[] = [
   'README.md',
   'CONTRIBUTING.md',
   ...['docs', 'examples', 'fixtures'].flatMap(pagesBelow),
+  ...['model', 'adapters', 'properties', 'engine', 'reports', 'extensions', 'cli', 'bench', 'tools'].flatMap(
+    pagesBelow,
+  ),
 ].map((path) => {
   const text = readFileSync(join(root, path), 'utf8');
   return { path, text, fences: fencesOf(text) };

@@ -11,7 +11,7 @@ const root = join(import.meta.dirname, '..', '..');
 const shownPorts = [9030, 8031, 9031, 9051, 9464];
 
 /** What README's commands leave in a clone. */
-const written = ['tabletproof-report', 'conformance', 'vectors'];
+const written = ['tabletproof-report', 'conformance', 'cases'];
 
 /** How a command ended and everything that it said. */
 export interface Ending {

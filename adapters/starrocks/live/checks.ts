@@ -85,7 +85,7 @@ async function rights(wire: Wire, open: () => Promise<Wire>): Promise<Finding> {
       const answer = await wire.ask(sql);
       if (answer.kind !== 'error') continue;
       const found = `"${sql.split(' ', 3).join(' ')}" is refused (${answer.errno}: ${answer.message})`;
-      return { level: 'failure', found, advice: 'grant the user what docs/targets/mysql.md#rights lists' };
+      return { level: 'failure', found, advice: 'grant the user what docs/starrocksManual/mysql.md#rights lists' };
     }
     if (isShared && !(await volumes(wire, createLocations('', ''))).some(({ isDefault }) => isDefault)) {
       const found = 'the default storage volume cannot be seen';

@@ -1,7 +1,7 @@
 import type { Wire } from '../connection/wire.ts';
 import { reportGapMs } from './reports.ts';
 
-/** The most that items of the configuration may be while a target is tuned. mysqlChanges.md says why each is safe. */
+/** The most that items of the configuration may be while a target is tuned. docs/starrocksManual/mysql.md#tuning says why each is safe. */
 export type Limits = Readonly<Record<string, number>>;
 
 const CHECKER = 'tablet_sched_checker_interval_seconds';

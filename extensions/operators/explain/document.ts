@@ -37,7 +37,7 @@ export interface ShownProblem extends Pick<Problem, 'cause' | 'harm' | 'what' | 
   readonly backends: readonly number[];
 }
 
-/** What `explain --format json` prints (docs/operators.md#why-is-it-stuck). */
+/** What `explain --format json` prints (docs/starrocksManual/operators.md#why-is-it-stuck). */
 export interface ExplanationDocument extends Omit<Explanation, 'problems' | 'doubts'> {
   readonly kind: 'tabletproof-explanation';
   readonly problems: readonly ShownProblem[];

@@ -6,7 +6,7 @@ import java.security.ProtectionDomain;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
-/** Runs an unmodified frontend one thread at a time, on a virtual clock. See docs/contributing/agent.md. */
+/** Runs an unmodified frontend one thread at a time, on a virtual clock. See extensions/simulation/agent/README.md. */
 public final class Agent implements ClassFileTransformer {
     private Agent() {}
 

@@ -10,8 +10,8 @@ import {
 } from './configuration.ts';
 
 test.each([
-  ['docs/targets/frontendOptions.md', [...ownConfiguration, ...sharedNothingConfiguration]],
-  ['docs/contributing/sharedData.md', sharedDataConfiguration],
+  ['docs/starrocksManual/frontend.md', [...ownConfiguration, ...sharedNothingConfiguration]],
+  ['extensions/simulation/sharedData/README.md', sharedDataConfiguration],
 ])('%s has the lines of configuration as the kit writes them', (name, lines) => {
   const page = readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8');
   const [, block = ''] = /```properties\n(.*?)```/s.exec(page) ?? [];

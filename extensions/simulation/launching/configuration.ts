@@ -1,6 +1,6 @@
 import { TargetError } from '../../../adapters/adapter.ts';
 
-/** What the kit writes into `fe.conf`. frontendOptions.md gives the reason for each group. */
+/** What the kit writes into `fe.conf`. docs/starrocksManual/frontend.md#its-configuration gives the reasons. */
 const settings: Readonly<Record<string, number | string | boolean>> = {
   // A repair takes seconds.
   heartbeat_timeout_second: 1,
@@ -58,7 +58,7 @@ export const steppedConfiguration: readonly string[] = [
   'master_sync_policy = WRITE_NO_SYNC',
 ];
 
-/** What it adds for shared data. sharedData.md gives the reasons. */
+/** What it adds for shared data. extensions/simulation/sharedData/README.md gives the reasons. */
 export const sharedDataConfiguration: readonly string[] = [
   'lake_autovacuum_grace_period_minutes = 0',
   'lake_autovacuum_partition_naptime_seconds = 1',

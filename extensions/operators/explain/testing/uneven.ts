@@ -98,7 +98,7 @@ export const withFullDisks = statesWith(
   ...[1, 2].flatMap((disks) => [0.92, 0.96, 1].map((share) => ({ disks, filledTo: () => share }))),
 );
 
-/** What an operator would complain of, as docs/operators.md#why-is-it-stuck has it. */
+/** What an operator would complain of, as docs/starrocksManual/operators.md#why-is-it-stuck has it. */
 const complaints = {
   backends: (state: State): boolean => {
     const backends = state.backends.filter(isAvailable);

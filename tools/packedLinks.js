@@ -1,0 +1,32 @@
+// @ts-check
+/** Rewrites the links of a page for the tarball, which has the manual and the examples but not the sources. */
+import { posix } from 'node:path';
+
+/**
+ * Whether the tarball has a file or folder.
+ *
+ * @param {readonly string[]} patterns the `files` of package.json: folders, or patterns such as `fixtures/*.json`
+ * @param {string} path from the repository's root
+ */
+export function isPacked(patterns, path) {
+  const included = [...patterns.filter((pattern) => !pattern.startsWith('!')), 'README.md', 'LICENSE'];
+  return included.some((pattern) => {
+    const [start = '', end] = pattern.split('*');
+    if (end === undefined) return path === pattern || path.startsWith(`${pattern}/`);
+    return path.startsWith(start) && path.endsWith(end) && !path.slice(start.length).includes('/');
+  });
+}
+
+/**
+ * The text of a page, in which each link to something that the tarball lacks has become plain text with its path.
+ *
+ * @param {readonly string[]} patterns the `files` of package.json
+ * @param {string} page the path of the page, from the repository's root
+ * @param {string} text
+ */
+export function withPackedLinks(patterns, page, text) {
+  return text.replace(/\[((?:[^[\]]|\[[^\]]*\])*)\]\((?!https?:)([^)#\s]+)(?:#[^)\s]*)?\)/g, (link, label, target) => {
+    const path = posix.join(posix.dirname(page), target).replace(/\/$/, '');
+    return isPacked(patterns, path) ? link : `${label} (\`${path}\` in the repository)`;
+  });
+}
