@@ -20,6 +20,8 @@ export interface LoadedDriver {
   readonly open: (size?: number) => unknown;
   readonly source?: string;
   readonly functionName?: string;
+  /** How many systems may be open at once, if that is known before one is open. */
+  readonly jobs?: number;
 }
 
 function loadProgram(command: string): LoadedDriver {
@@ -31,7 +33,8 @@ async function loadYaml(name: string): Promise<LoadedDriver> {
     return { open: (await import('../commands/open.ts')).commandStore(name), source: name };
   if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
   const { loadCompose } = await import('../compose/open.ts');
-  return { open: await loadCompose(name), source: namedFiles(name)[0] ?? name };
+  const open = await loadCompose(name);
+  return { open, source: namedFiles(name)[0] ?? name, jobs: open.jobs };
 }
 
 function throwRedacted(error: unknown): never {

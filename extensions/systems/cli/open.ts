@@ -27,11 +27,13 @@ function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
-  const { open: plain, source } = await loadDriver(name);
+  const { open: plain, source, jobs } = await loadDriver(name);
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
+  // A few named scenarios would hardly use further systems, whose starts slow the first down.
+  const usesAllJobs = purpose === 'search' && jobs !== undefined && !options.scenario?.length;
   return SystemTarget.open(open, {
     ...options,
     suites: suite,
@@ -39,6 +41,7 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
     scenarios: options.scenario,
     nemesis,
     source,
+    firstSystems: usesAllJobs ? Math.min(options.jobs ?? jobs, jobs) : 1,
     isOver,
   }).catch((error: unknown) => {
     if (error instanceof SelectionError) throw new UsageError(error.message);

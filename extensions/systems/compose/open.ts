@@ -62,16 +62,20 @@ async function blueprintOf(target: string): Promise<Blueprint> {
   };
 }
 
+/** Two copies cannot have the same fixed subnet, whatever the block says. */
+function jobsOf({ cluster, runbooks }: Blueprint): number {
+  if (fixedNetworks(runbooks.whole).length > 0) return 1;
+  const fitting = Math.floor(SIDE_BY_SIDE.services / Object.keys(cluster.project.services).length);
+  return cluster.block.jobs ?? Math.max(1, Math.min(fitting, SIDE_BY_SIDE.copies));
+}
+
 /** The members of the driver that the block declares. */
 function declarationsOf(cluster: Cluster) {
-  const { block, nodes, project } = cluster;
+  const { block, nodes } = cluster;
   const { writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
-  const fitting = Math.floor(SIDE_BY_SIDE.services / Object.keys(project.services).length);
-  const jobs = fixedNetworks(cluster).length > 0 ? 1 : Math.max(1, Math.min(fitting, SIDE_BY_SIDE.copies));
   return {
     nodes,
     isFromFile: true,
-    jobs: block.jobs ?? jobs,
     notPromised: {
       ...(!isSharded(block) && !block.incremental && { 'CL-1': 'the block does not say incremental: true' }),
       ...block.notPromised,
@@ -164,6 +168,7 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
   const voting = votingOf(cluster);
   return {
     ...declarationsOf(cluster),
+    jobs: jobsOf(blueprint),
     restarts: restartsOf(blueprint.runbooks.whole),
     ...operations,
     ...catchUp,
@@ -189,12 +194,12 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
 }
 
 /**
- * Reads compose files, and gets the engine and the images ready.
+ * Reads compose files, and gets the engine and the images ready. The result also says how many copies may run at once.
  *
  * @throws DataError if the files are wrong or unsafe.
  * @throws TargetError if Compose, the engine, an image or a library is missing.
  */
-export async function loadCompose(target: string): Promise<OpenSystem<ComposeDriver>> {
+export async function loadCompose(target: string): Promise<OpenSystem<ComposeDriver> & { readonly jobs: number }> {
   const blueprint = await blueprintOf(target);
-  return () => openCopy(blueprint).catch(asTargetError);
+  return Object.assign(() => openCopy(blueprint).catch(asTargetError), { jobs: jobsOf(blueprint) });
 }

@@ -103,6 +103,39 @@ test.each([
   expect([most, open]).toEqual([expected, 0]);
 });
 
+test('systems start together, and a scenario takes the first that is ready', async () => {
+  const startsMs = [900_000, 1000, 200_000];
+  let open = 0;
+  const opening = async () => {
+    await pause(startsMs.shift() ?? 0);
+    open += 1;
+    return { ...forgetting(() => false), close: async () => open-- };
+  };
+  const tookMs = await inFakeTime(async () => {
+    const beganMs = performance.now();
+    const target = await SystemTarget.open(opening, { jobs: 3, firstSystems: 3 });
+    const runs = await Promise.all([write, write, write].map((each) => target.run(each, searching)));
+    expect(runs).toMatchObject([{ steps: 1 }, { steps: 1 }, { steps: 1 }]);
+    const endMs = performance.now();
+    await target.finish();
+    await target.close();
+    await pause(900_000);
+    return endMs - beganMs;
+  });
+  expect([startsMs, open]).toEqual([[], 0]);
+  expect(tookMs).toBeLessThan(200_000);
+});
+
+test('a scenario that waits for a new system takes one that becomes free', async () => {
+  let opened = 0;
+  const opening = () => pause(opened++ === 0 ? 0 : 200_000).then(() => forgetting(() => false));
+  await on(opening, async (target) => {
+    const beganMs = performance.now();
+    await Promise.all([write, write].map((each) => target.run(each, searching)));
+    expect(performance.now() - beganMs).toBeLessThan(200_000);
+  });
+});
+
 test('several jobs give the certificate of one', { tags: 'long' }, async () => {
   const scenariosOn = async (jobs: number) => {
     const { verdict, summaries = [] } = await check(() => memoryCluster(), { runs: 2, jobs });

@@ -19,6 +19,7 @@ import { doctorChecks } from './doctor.ts';
 import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts';
 import { headerOf } from './header.ts';
 import { Instance } from './instance.ts';
+import { type Lane as LaneOf, Lanes, type Need } from './lanes.ts';
 import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import { expectPlayable, sizeToOpen } from './playable.ts';
@@ -35,6 +36,8 @@ export class OpenFailure extends TargetError {}
 export interface TargetOptions extends Selection, HistoryPlace {
   /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
   readonly jobs?: number | undefined;
+  /** How many systems are opened at the very beginning; 1 when absent. It must not exceed the number of jobs. */
+  readonly firstSystems?: number | undefined;
   /** Only for the histories to name it. */
   readonly seed?: number | undefined;
   /** The most steps of a random scenario. */
@@ -58,10 +61,17 @@ interface Wish extends Playing {
   readonly needsFresh: boolean;
 }
 
-/** The place of one open system. */
-interface Lane {
-  system?: RecordedSystem;
-  running?: Promise<SystemRun> | undefined;
+type Lane = LaneOf<RecordedSystem>;
+
+/** A system that is opened beside the first. */
+interface Spare {
+  readonly opening: Promise<Instance>;
+  /** Says whether to give it up. */
+  isOver(): boolean;
+}
+
+function fits(system: RecordedSystem | undefined, { purpose, nodes, needsFresh }: Wish): boolean {
+  return system?.serves(purpose) === true && system.nodes === nodes && (!needsFresh || system.instance.isFresh);
 }
 
 /** All that follows from the methods of the driver. It is made anew if one of them turns out never to work. */
@@ -98,7 +108,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   readonly sizeOf = sizeOf;
   readonly withEarlier = withEarlier;
   readonly #kind: AnyKind;
-  readonly #lanes: Lane[];
+  readonly #lanes: Lanes<RecordedSystem>;
+  readonly #running = new Set<Promise<SystemRun>>();
   /** The optional methods that the run goes on without, each with its problem. */
   readonly #failedMethods = new Map<string, string>();
   /** The longest that a system has taken to start, and that a scenario with a violation has taken. */
@@ -126,7 +137,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     if (!Number.isInteger(this.lanes) || this.lanes < 1)
       throw new RangeError(`jobs is ${this.lanes}, but must be a whole number from 1`);
     this.version = first.driver.serverVersion;
-    this.#lanes = [{ system: new RecordedSystem(first, undefined, this.#recording) }];
+    this.#lanes = new Lanes(new RecordedSystem(first, undefined, this.#recording));
   }
 
   /**
@@ -138,16 +149,26 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
    */
   static async open(open: (nodes?: number) => unknown, options: TargetOptions = {}): Promise<SystemTarget> {
     const uncaught = new UncaughtErrors();
-    let first: Instance | undefined;
+    const isOver = (): boolean => uncaught.first !== undefined || options.isOver?.() === true;
+    let hasGivenUp = false;
+    const openings = Array.from({ length: options.firstSystems ?? 1 }, () => {
+      const spare: Spare = {
+        isOver: () => hasGivenUp || isOver(),
+        opening: Instance.open(open, () => spare.isOver(), { out: options.out }),
+      };
+      return spare;
+    });
     try {
-      const isOver = (): boolean => uncaught.first !== undefined || options.isOver?.() === true;
-      first = await Instance.open(open, isOver, { out: options.out });
+      const [first, quickest] = await Promise.race(openings.map(async (each) => [await each.opening, each] as const));
       uncaught.isFromFile = first.driver.isFromFile === true;
-      return new SystemTarget(open, uncaught, first, options);
+      const target = new SystemTarget(open, uncaught, first, options);
+      for (const spare of openings) if (spare !== quickest) target.#adopt(spare);
+      return target;
     } catch (error) {
+      hasGivenUp = true;
       const hasFailed = error instanceof DriverError && !(error instanceof InvalidDriver);
       const cause = hasFailed ? new OpenFailure('unable', (uncaught.first ?? error).message) : asTargetError(error);
-      await first?.close();
+      await Promise.allSettled(openings.map(async ({ opening }) => (await opening).close()));
       uncaught.release();
       throw cause;
     }
@@ -211,27 +232,16 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
     const nodes = sizeToOpen(scenario, this.#prepared.driver);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
-    // A missed deadline may need its fault more than once, so the attempts to confirm it share one fresh system.
-    const isConfirming = ({ system }: Lane): boolean =>
-      options.purpose === 'confirm' && system?.serves('confirm') === true && system.hasOnlyPlayed(scenario);
-    const confirming = this.#lanes.find((each) => each.running === undefined && isConfirming(each));
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
-    const needsFresh =
-      (isRerun && confirming === undefined) ||
-      scenario.earlier !== undefined ||
-      this.#kind.needsFresh?.(scenario.steps) === true;
-    const isPreferred = ({ system }: Lane) =>
-      system?.nodes === nodes && system?.serves(options.purpose) === !needsFresh;
-    const lane = confirming ?? this.#freeLane(isPreferred);
-    lane.running = this.#playAll(lane, scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
+    const needsFresh = isRerun || this.#alwaysNeedsFresh(scenario);
+    const running = this.#playInLane(scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
       if (!(error instanceof DriverError)) throw error;
       if (isOver()) return unplayed(ENDED_FIRST);
       this.#problem ??= error;
       throw asTargetError(error);
     });
-    const run = await lane.running.finally(() => {
-      lane.running = undefined;
-    });
+    this.#running.add(running);
+    const run = await running.finally(() => this.#running.delete(running));
     if (this.#brokenOff === undefined) return run;
     this.#recording.strays.push({ scenario, run });
     throw this.#brokenOff;
@@ -274,7 +284,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
   async finish(): Promise<void> {
     const known = (this.#brokenOff ?? this.#problem)?.message;
-    const closing = this.#lanes.map(({ system }) => {
+    await this.#lanes.endStarts();
+    const closing = this.#lanes.all.map(({ system }) => {
       const isHealthy = system?.instance.isReusable;
       const told = (problem: string) => inOwnersWords(new DriverError('close', problem).message, this.#prepared.driver);
       return system?.close((problem) => known ?? (isHealthy && problem ? told(problem) : undefined));
@@ -288,17 +299,15 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     const problem = stored ?? this.#recording.files.problem;
     this.#lastProblem = this.#problem;
     this.#problem = undefined;
-    for (const lane of this.#lanes) delete lane.system;
+    for (const lane of this.#lanes.all) delete lane.system;
     if (problem !== undefined) throw new TargetError('unable', problem);
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    const closing = this.#lanes.map(async (lane) => {
-      await Promise.allSettled([lane.system?.close(() => 'the run was interrupted'), lane.running]);
-      await lane.system?.close();
-    });
-    await Promise.all(closing);
+    const interrupted = this.#lanes.all.map(({ system }) => system?.close(() => 'the run was interrupted'));
+    await Promise.allSettled([...interrupted, ...this.#running, this.#lanes.endStarts()]);
+    await Promise.all(this.#lanes.all.map(({ system }) => system?.close()));
     this.uncaught.release();
   }
 
@@ -311,12 +320,44 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     return this.uncaught.first ?? (problem === undefined ? undefined : new TargetError('unable', problem));
   }
 
-  /** The search has no more runs under way than there may be lanes. */
-  #freeLane(isPreferred: (lane: Lane) => boolean): Lane {
-    const free = this.#lanes.filter(({ running }) => running === undefined);
-    const lane = free.find(isPreferred) ?? free[0] ?? {};
-    if (free.length === 0) this.#lanes.push(lane);
-    return lane;
+  #adopt(spare: Spare): void {
+    this.#lanes.startAhead(async (lane, isOver) => {
+      spare.isOver = isOver;
+      lane.system = new RecordedSystem(await spare.opening, undefined, this.#recording);
+    });
+  }
+
+  #alwaysNeedsFresh({ earlier, steps }: SystemScenario): boolean {
+    return earlier !== undefined || this.#kind.needsFresh?.(steps) === true;
+  }
+
+  async #playInLane(scenario: SystemScenario, wish: Wish): Promise<SystemRun> {
+    const { purpose, nodes, isOver } = wish;
+    // A missed deadline may need its fault more than once, so the attempts to confirm it share one fresh system.
+    const isConfirming = (system: RecordedSystem): boolean =>
+      purpose === 'confirm' && system.serves(purpose) && system.hasOnlyPlayed(scenario);
+    const need: Need<RecordedSystem> = {
+      prefers: isConfirming,
+      fits: (system) => fits(system, wish),
+      isWorthKeeping: (system) => system.serves('search'),
+      renew: (lane, isInVain) => this.#renew(lane, nodes, isInVain),
+      isOver,
+    };
+    const lane = await this.#lanes.take(need);
+    const isAgain = lane.system !== undefined && isConfirming(lane.system);
+    const needsFresh = isAgain ? this.#alwaysNeedsFresh(scenario) : wish.needsFresh;
+    return this.#playAll(lane, scenario, { ...wish, needsFresh }).finally(() =>
+      this.#lanes.release(lane, purpose !== 'confirm'),
+    );
+  }
+
+  /** Opens no new system if the run is over first. */
+  async #renew(lane: Lane, nodes: number | undefined, isOver: () => boolean): Promise<void> {
+    await lane.system?.close();
+    if (isOver()) return;
+    const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
+    const instance = await Instance.open(open, isOver, { failedMethods: this.#failedMethods, out: this.options.out });
+    lane.system = new RecordedSystem(instance, nodes, this.#recording);
   }
 
   /** Plays the earlier scenarios and then the scenario itself, until one does not pass. */
@@ -334,17 +375,12 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   }
 
   async #play(lane: Lane, scenario: SystemScenario, wish: Wish): Promise<SystemRun> {
-    const { nodes, needsFresh, purpose, isOver } = wish;
-    if (!lane.system?.serves(purpose) || lane.system.nodes !== nodes || (needsFresh && !lane.system.instance.isFresh)) {
-      await lane.system?.close();
-      if (isOver()) return unplayed(ENDED_FIRST);
-      const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
-      const instance = await Instance.open(open, isOver, { failedMethods: this.#failedMethods, out: this.options.out });
-      lane.system = new RecordedSystem(instance, nodes, this.#recording);
-    }
-    expectPlayable(scenario, lane.system.instance);
-    if (isOver()) return unplayed(ENDED_FIRST);
+    const { nodes, isOver } = wish;
+    if (!fits(lane.system, wish)) await this.#renew(lane, nodes, isOver);
     const { system } = lane;
+    if (system === undefined || !fits(system, wish)) return unplayed(ENDED_FIRST);
+    expectPlayable(scenario, system.instance);
+    if (isOver()) return unplayed(ENDED_FIRST);
     const beganMs = performance.now();
     const run = await system.play(scenario, wish);
     const longest = this.#longestMs;
