@@ -28,7 +28,7 @@ test('docs/reference/commands.md lists every command, exit code, verdict and sui
 });
 
 test('every law is in the table of docs/reference/protocol.md, and in the schema of laws', () => {
-  const [table = ''] = /^## Laws\n[^#]*/m.exec(fileText('docs/reference/protocol.md')) ?? [];
+  const [table = ''] = /^## Laws\n(?:(?!^#).)*/ms.exec(fileText('docs/reference/protocol.md')) ?? [];
   const schema = JSON.parse(fileText('fixtures/schemas/law-types.schema.json'));
   expect(found(table, /^\| `(\w+)`/gm)).toEqual(lawNames.toSorted());
   expect(Object.keys(schema.properties).sort()).toEqual(lawNames.toSorted());
