@@ -20,7 +20,8 @@ function pageAt(path: string): Page {
 }
 
 const readme = pageAt('README.md');
-const [installation, ...uses] = commandsOf(readme);
+const installation = commandsOf(readme).find(({ text }) => text.includes('npm install'));
+const uses = commandsOf(readme).filter(({ line }) => line !== installation?.line);
 const [quickstartInstallation, ...quickstart] = commandsOf(pageAt('docs/quickstart.md'));
 
 /** A reader's environment: without the variables that would change the output of vitest or the kit. */
