@@ -3,7 +3,7 @@ import type { Format } from './values.ts';
 
 /** What the command line has of the outside world. */
 export interface Io {
-  readonly stdout: { readonly isTTY?: boolean; write(text: string): unknown };
+  readonly stdout: { readonly isTTY?: boolean; readonly columns?: number; write(text: string): unknown };
   readonly stderr: Terminal;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The time; that of the system when absent. */

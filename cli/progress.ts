@@ -13,6 +13,7 @@ export interface ProgressLine {
 export interface Terminal {
   readonly isTTY?: boolean;
   readonly columns?: number;
+  readonly rows?: number;
   write(text: string): unknown;
 }
 
@@ -65,6 +66,8 @@ export class SearchProgress implements ProgressLine, Terminal {
   #state = 'starting';
   #dueSeconds: number;
   #hasEnded = false;
+  /** The lines of `showAbove` that are on the screen. */
+  #above: readonly string[] = [];
 
   constructor(terminal: Terminal, { startMs = performance.now(), quiet, inPipe: pace }: Following = {}) {
     this.#terminal = quiet ? { write: () => undefined } : terminal;
@@ -103,6 +106,8 @@ export class SearchProgress implements ProgressLine, Terminal {
 
   clear(): void {
     this.#line.clear();
+    if (this.#above.length > 0) this.#terminal.write(`\u001b[${this.#above.length}A\r\u001b[J`);
+    this.#above = [];
   }
 
   /** Shows nothing any more, although the work may go on. */
@@ -115,15 +120,25 @@ export class SearchProgress implements ProgressLine, Terminal {
   say(text: string, ...details: readonly string[]): void {
     if (this.#hasEnded || this.#said.has(text)) return;
     this.#said.add(text);
+    const above = this.#above;
     this.clear();
     this.#terminal.write(`${inert([text, ...details].map((line) => plain(line)).join('\n  '))}\n`);
+    if (above.length > 0) this.showAbove(() => above.join('\n'));
   }
 
-  /** Writes a heading, and below it a text that keeps its layout. */
-  sayAbove(heading: string, block: string): void {
-    if (this.#hasEnded) return;
+  /**
+   * Shows a provisional result above the progress line, until the work ends. A pipe cannot take it back, and so gets
+   * only the final one.
+   */
+  showAbove(textIn: (columns: number) => string): void {
+    if (this.#hasEnded || this.#terminal.isTTY !== true) return;
     this.clear();
-    this.#terminal.write(`${inert(`${plain(heading)}\n\n${block}`)}\n\n`);
+    const { columns, rows } = this.#terminal;
+    // What has scrolled off the screen could not be erased.
+    this.#above = inert(textIn(columns || 80))
+      .split('\n')
+      .slice(0, (rows || 24) - 2);
+    this.#terminal.write(`${this.#above.join('\n')}\n`);
   }
 
   /** For targets that print while they start. What two builds both say is written once. */

@@ -18,6 +18,7 @@ import type {
   Totals,
   UnprovenClaim,
 } from '../engine/search/index.ts';
+import type { Changes } from './cases/changes.ts';
 import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
 
@@ -100,6 +101,8 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly notRuledOut?: readonly UnprovenClaim[];
   readonly notTried?: readonly string[];
   readonly recorded?: RecordedRun;
+  /** What to change in a system, and what the trial of that has shown. */
+  readonly changes?: Changes;
   readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }

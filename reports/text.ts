@@ -7,6 +7,9 @@ export { counted, quoted } from '../model/util/words.ts';
 /** Longest text that is shown as one line. */
 const LINE_LENGTH = 600;
 
+/** Longest text that is shown where it may wrap, such as the message of a finding. */
+export const LONGEST_TEXT = 4000;
+
 /** Control characters, invisible ones, those that change the direction of writing, and halves of characters. */
 const UNSHOWABLE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029\uFFFE\uFFFF]/gu;
 

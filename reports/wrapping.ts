@@ -3,10 +3,10 @@ import wrapAnsi from 'wrap-ansi';
 /** How wide printed text may be. */
 export const COLUMNS = 80;
 
-/** Text in 80 columns, all lines but the first set in by `indent`. The first line has as much room as the others. A link by itself stays whole. */
-export function wrapped(text: string, indent = 2): string {
+/** Text in so many columns, all lines but the first set in by `indent`. The first line has as much room as the others. A link by itself stays whole. */
+export function wrapped(text: string, indent = 2, columns = COLUMNS): string {
   if (/^https:\S+$/.test(text)) return text;
-  return wrapAnsi(text, COLUMNS - indent, { hard: true }).replaceAll('\n', `\n${' '.repeat(indent)}`);
+  return wrapAnsi(text, columns - indent, { hard: true }).replaceAll('\n', `\n${' '.repeat(indent)}`);
 }
 
 /** The runner of GitHub Actions would take such text of a target for a command. */

@@ -77,7 +77,7 @@ async function finish(fresh) {
   for (const path of sources) {
     if (basename(path) === 'bundled.ts') await bundle(join(root, path), join(fresh, dirname(path), 'bundled.js'));
     // The user's JDK compiles the Java, and the user's engine builds the image.
-    if (/\.(java|groovy|gz|Dockerfile)$/.test(path)) cpSync(join(root, path), join(fresh, path));
+    if (/\.(java|groovy|gz|Dockerfile|sh)$/.test(path)) cpSync(join(root, path), join(fresh, path));
   }
   (await import('./trim.js')).trim(root, fresh);
   // npm makes programs executable for installed packages only.
@@ -139,7 +139,7 @@ function filesIn(place) {
   return readdirSync(join(root, place), { recursive: true, encoding: 'utf8' })
     .filter(
       (name) =>
-        /\.(?:ts|json|java|groovy|Dockerfile)$|seedCorpus\.json\.gz$/.test(name) &&
+        /\.(?:ts|json|java|groovy|Dockerfile|sh)$|seedCorpus\.json\.gz$/.test(name) &&
         !/\.test\.ts$|\btesting\b/.test(name),
     )
     .map((name) => join(place, name))

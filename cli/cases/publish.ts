@@ -6,11 +6,11 @@ import { incidentTables } from '../../reports/cases/incidents.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
 import type { CaseRecord } from '../../reports/cases/record.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
-import { findingText, listTexts, noteText, propertyTable } from '../../reports/cases/text.ts';
+import { terminalText, USUAL_COLUMNS } from '../../reports/cases/terminal.ts';
 import { caseView, writeCaseReport } from '../../reports/cases/view.ts';
-import { alignedTable } from '../../reports/formats/alignedTable.ts';
-import { counted, plain } from '../../reports/text.ts';
-import { inert, wrapped } from '../../reports/wrapping.ts';
+import { fittedTable } from '../../reports/formats/alignedTable.ts';
+import { counted, LONGEST_TEXT, plain } from '../../reports/text.ts';
+import { inert } from '../../reports/wrapping.ts';
 import { throttled } from '../certifying/throttle.ts';
 import type { Io } from '../context.ts';
 import { exitOf } from '../exits.ts';
@@ -52,9 +52,12 @@ export function followSearch(
     measured: (soFar: CaseResult): void => {
       save.call(soFar);
       if (progress.seconds < SLOW_SECONDS) return;
-      const heading = 'the table is full; the run goes on to a verdict, and Ctrl-C ends it with a report';
-      for (const table of incidentTables(caseReport(kind, recorded(soFar), { out, complete: false })))
-        progress.sayAbove(heading, alignedTable(...table));
+      for (const table of incidentTables(recorded(soFar), 'folded')) {
+        progress.say(
+          `the table is full, see ${join(out, 'report.html')}; the run goes on, and Ctrl-C ends it with a report`,
+        );
+        progress.showAbove((columns) => fittedTable(...table, columns));
+      }
     },
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
@@ -88,28 +91,14 @@ export async function publishRecord(
     writeCaseReport(report, await formatFiles(view, options, io), histories);
   } finally {
     // A full disk must not cost the findings.
-    announce(view, options, io, () => inert(terminalText(report, options, io)));
+    announce(view, options, io, () => inert(printedText(report, options, io)));
   }
   return exitOf(report.verdict);
 }
 
-function terminalText(report: CaseReport, { quiet, verbose, out }: ReportingOptions, io: Io): string {
+function printedText(report: CaseReport, { quiet, verbose }: ReportingOptions, io: Io): string {
   const colors = colorsOf(io);
-  const verdict = colors[verdictColors[report.verdict]](plain(report.verdictLine));
+  const verdict = colors[verdictColors[report.verdict]](plain(report.verdictLine, LONGEST_TEXT));
   if (quiet) return verdict;
-  return [
-    colors.bold(wrapped(plain(report.headline), 0)),
-    ...incidentTables(report).map((table) => alignedTable(...table)),
-    ...report.findings.map((each) =>
-      verbose || ['violation', 'unconfirmed', 'untried'].includes(each.status)
-        ? findingText(each)
-        : each.status === 'note'
-          ? noteText(each)
-          : plain(each.heading),
-    ),
-    ...listTexts(report, verbose ? Number.POSITIVE_INFINITY : undefined),
-    ...(verbose && report.properties.length > 0 ? [alignedTable(...propertyTable(report))] : []),
-    [...[report.extent, ...report.facts].map((line) => plain(line)), `report: ${join(out, 'report.html')}`].join('\n'),
-    verdict,
-  ].join('\n\n');
+  return `${terminalText(report, { columns: io.stdout.columns || USUAL_COLUMNS, verbose, bold: colors.bold })}\n${verdict}`;
 }

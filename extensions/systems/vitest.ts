@@ -5,15 +5,13 @@
 
 import { parse } from 'node:path';
 import { test } from 'vitest';
-import { incidentTables } from '../../reports/cases/incidents.ts';
 import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
-import { findingText, listTexts } from '../../reports/cases/text.ts';
+import { terminalText, USUAL_COLUMNS } from '../../reports/cases/terminal.ts';
 import { writeCaseReport } from '../../reports/cases/view.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
-import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { slug } from '../../reports/report.ts';
-import { plain } from '../../reports/text.ts';
+import { LONGEST_TEXT, plain } from '../../reports/text.ts';
 import { Violation } from '../../reports/vitest/violation.ts';
 import { type SystemOptions, searchSystem } from './runner/checkSystem.ts';
 import { reporting } from './runner/reporting.ts';
@@ -41,15 +39,7 @@ export function conformance({ system, replayTarget, out: given, ...options }: Sy
     const record = caseRecord(reporting, target, result, { target: replayTarget, seed });
     const report = caseReport(reporting, record, { out, complete: true });
     writeCaseReport(report);
-    const findings = report.findings.filter(({ status }) => status === 'violation').map(findingText);
-    const text = [
-      plain(report.headline),
-      ...incidentTables(report).map((table) => alignedTable(...table)),
-      ...findings,
-      ...listTexts(report),
-      ...report.facts.map((line) => plain(line)),
-      `Report: ${out}`,
-    ].join('\n\n');
+    const text = `${terminalText(report, { columns: USUAL_COLUMNS })}\n${plain(report.verdictLine, LONGEST_TEXT)}`;
     if (report.verdict !== 'conforms') throw new Violation(text);
     console.info(text);
   });

@@ -51,8 +51,7 @@ export function dateLine(
 
 /** The counts of writes and reads; nothing for a system that takes no writes. */
 export function writeLines({ attempted, acknowledged, lost, reads }: Totals): readonly string[] {
-  // The table tells the losses that a budget allows, and a count of 0 would contradict it.
-  const found = lost > 0 ? `, ${figure(lost)} found lost` : '';
+  const found = lost > 0 ? `, ${figure(lost)} lost in the cases that the table shows` : '';
   const writes = `${amount(attempted, 'write')} attempted, ${figure(acknowledged)} acknowledged${found}`;
   return attempted > 0 ? [`${writes}; ${amount(reads, 'read')} answered.`] : [];
 }
@@ -62,19 +61,32 @@ export function faultLine({ faults }: Totals): string {
   return `Faults: ${faults.map(({ name, count }) => `${figure(count)} × ${name}`).join(', ') || 'none'}.`;
 }
 
-/** What the target says that no case tries, and the faults and outages that the histories lack. */
-export function notTriedIn(
-  { notTried = [], faults = [] }: Pick<CaseRecord, 'notTried' | 'faults'>,
-  { totals, goals, findings }: CaseResult,
-): readonly string[] {
+type Scope = Pick<CaseRecord, 'notTried' | 'faults' | 'usualLimits'>;
+
+/** The scenarios and the faults that a run has not come to. */
+function notReachedIn({ faults = [] }: Scope, { totals, goals, findings }: CaseResult): readonly string[] {
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
-  const { longestOutageMs: ms, missed } = totals ?? {};
   const extras = goals.filter(({ obstacle }) => obstacle === EXTRA_NOT_RUN).length;
   const cause = findings.some(({ status }) => status === 'violation') ? 'after a violation' : 'first (see --time)';
   return [
     ...(extras > 0 ? [`${counted(extras, 'extra scenario')}, since the run ended ${cause}`] : []),
     ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
-    ...missedTargets(faults, totals?.hits),
+  ];
+}
+
+/** What another run, or one on another machine, could have tried. */
+export function gapsIn(scope: Scope, result: CaseResult): readonly string[] {
+  const { notTried = [], usualLimits = [] } = scope;
+  return [...notReachedIn(scope, result), ...notTried.filter((line) => !usualLimits.includes(line))];
+}
+
+/** What the target says that no case tries, and the faults and outages that the histories lack. */
+export function notTriedIn(scope: Scope, result: CaseResult): readonly string[] {
+  const { notTried = [], faults = [] } = scope;
+  const { longestOutageMs: ms, missed, hits } = result.totals ?? {};
+  return [
+    ...notReachedIn(scope, result),
+    ...missedTargets(faults, hits),
     ...notTried,
     ...(ms ? [`outages longer than the ${durationText(ms)} of the longest one`] : []),
     ...(missed

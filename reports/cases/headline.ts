@@ -1,11 +1,15 @@
 /** The first sentence of a report on a target with its own kind of case: the verdict, what was tested, and what held or broke. */
 import type { SubjectResult } from '../../engine/index.ts';
-import type { CaseProperty, CaseVerdict } from '../../engine/search/index.ts';
+import type { CaseFinding, CaseProperty, CaseVerdict } from '../../engine/search/index.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
 import { aboutText, allKeptText, brokenText, listed } from '../outline/sentences.ts';
 import { counted } from '../text.ts';
 import { amount, figure } from './figures.ts';
-import type { CaseRecord } from './record.ts';
+import { inOwnWords } from './ownWords.ts';
+import type { CaseRecord, DescribedCase } from './record.ts';
+
+/** A headline names so many. */
+const MOST_HARMS = 3;
 
 /** What the sentence is made of, besides the record. */
 export interface Outcome extends Pick<CaseVerdict, 'verdict' | 'properties'> {
@@ -64,9 +68,23 @@ function untriedText({ result: { totals } }: CaseRecord): string {
   return ` ${figure(untriedForms)} of ${amount(forms, 'form')} of crash states and failed calls went untried.`;
 }
 
-function violationHeadline({ target, baseline, result }: CaseRecord, properties: readonly CaseProperty[]): string {
+/** What is wrong, in the words of the target's owner. */
+export function harmOf({ scenario, failure }: Pick<CaseFinding<DescribedCase>, 'scenario' | 'failure'>): string {
+  return scenario.harm ?? failure.kind;
+}
+
+/** The gravest harms without their causes, which the findings give. */
+function harmsText(record: CaseRecord): string {
+  const violations = record.result.findings.filter(({ status }) => status === 'violation');
+  const harms = [...new Set(violations.map((each) => inOwnWords(record, harmOf(each).replace(/,.*/s, ''))))];
+  return [...harms.slice(0, MOST_HARMS), ...(harms.length > MOST_HARMS ? ['and more'] : [])].join('; ');
+}
+
+function violationHeadline(record: CaseRecord, properties: readonly CaseProperty[]): string {
+  const { target, baseline, result } = record;
   const opening = baseline === undefined ? 'Violation' : 'Worse than the baseline';
   const failed = properties.filter(({ verdict, tolerated }) => verdict === 'fail' && !tolerated);
+  if (result.totals) return `${opening}: ${harmsText(record)} (${failed.map(({ id }) => id).join(', ')} on ${target}).`;
   const first = result.findings.find(({ status }) => status === 'violation')?.failure.property;
   const broken = failed.find(({ id }) => id === first) ?? failed[0];
   return `${opening}: ${target} ${broken ? brokenText(broken, failed.length - 1, '') : 'broke a promise.'}`;

@@ -4,7 +4,8 @@ import { distinctBy, sumOf } from '../../model/util/lists.ts';
 import { type Content, folded, html, table } from '../html/markup.ts';
 import { amount, citationText, durationText, figure } from './figures.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
-import { incidentsIn, incidentTables } from './incidents.ts';
+import { cellsOf, foldedRows, incidentTables } from './incidents.ts';
+import { inOwnWords } from './ownWords.ts';
 import { latencyPlot } from './plot.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { eventTable, LOST_FILE, scenarioTable } from './text.ts';
@@ -22,7 +23,7 @@ export function figureTiles({ attempted, acknowledged, lost, scenarios, faults, 
   const writes = [
     tile(figure(attempted), 'writes attempted'),
     tile(figure(acknowledged), 'acknowledged'),
-    lost > 0 && tile(figure(lost), 'found lost', 'bad'),
+    lost > 0 && tile(figure(lost), "lost in the table's cases", 'bad'),
   ];
   return html`<div class="tiles">${attempted > 0 && writes}${tile(figure(scenarios), 'scenarios run')}
     ${tile(figure(sumOf(faults.map(({ count }) => count))), 'faults')}${longestOutageMs > 0 && tile(durationText(longestOutageMs), 'longest outage')}</div>`;
@@ -33,10 +34,8 @@ export function overviewPlot(summaries: readonly RunSummary[]): Content {
   const runs = summaries.flatMap(({ plot, name, purpose }, nth) =>
     purpose === 'search' ? { plot, label: String(nth + 1), title: name } : [],
   );
-  return (
-    runs.length > 1 &&
-    html`<h2>Calls and faults</h2>${latencyPlot('Latency in the numbered scenarios, end to end.', runs)}`
-  );
+  const plot = runs.length > 1 && latencyPlot('Latency in the numbered scenarios, end to end.', runs);
+  return plot && html`<h2>Calls and faults</h2>${plot}`;
 }
 
 /** The plot of a finding's run, and the events that prove it. */
@@ -65,8 +64,11 @@ export function claimList(report: CaseReport): Content {
   const fact = (evidence: Evidence): Content => evidenceBlock(report, evidence);
   const item = ({ bug, evidence }: Claim): Content =>
     evidence.length === 0
-      ? html`<p>${bug}</p>`
-      : folded(html`${bug} <span class="soft">${citationText(evidence)}</span>`, evidence.map(fact));
+      ? html`<p>${inOwnWords(report.record, bug)}</p>`
+      : folded(
+          html`${inOwnWords(report.record, bug)} <span class="soft">${citationText(evidence)}</span>`,
+          evidence.map(fact),
+        );
   return report.claims.length > 0 && html`<h2>What the histories show</h2>${report.claims.map(item)}`;
 }
 
@@ -90,14 +92,15 @@ export function scenarioSection(report: CaseReport): Content {
       linked(report, run, rest.at(-1)),
     ];
   });
-  const plots = summaries.map(
-    (run, nth) => html`<h3>${nth + 1}. ${rows[nth]?.[1]}</h3>${latencyPlot(`Latency in scenario ${nth + 1}.`, [run])}`,
-  );
+  const plots = summaries.flatMap((run, nth) => {
+    const plot = latencyPlot(`Latency in scenario ${nth + 1}.`, [run]);
+    return plot ? html`<h3>${nth + 1}. ${rows[nth]?.[1]}</h3>${plot}` : [];
+  });
   const unlisted = (totals?.scenarios ?? 0) - sumOf(summaries.map((each) => each.totals.scenarios));
   return (
     summaries.length > 0 &&
     html`<h2>Scenarios</h2>${table('Scenarios', heads, marked)}
-    ${unlisted > 0 && html`<p class="soft">${figure(unlisted)} more are counted, but not listed.</p>`}${folded('A plot of each scenario', plots)}`
+    ${unlisted > 0 && html`<p class="soft">${figure(unlisted)} more are counted, but not listed.</p>`}${plots.length > 0 && folded('A plot of each scenario', plots)}`
   );
 }
 
@@ -115,23 +118,25 @@ function runOf({ evidence }: Cost, summaries: readonly RunSummary[]): RunSummary
   return summaries.find(({ file, lines: [from = 0, to = 0] }) => file === evidence.file && from <= last && last <= to);
 }
 
-/** The table of `report.html`. Each row opens to the plots and the events of its worst cases. */
+/** The table of `report.html`. Each row opens to the plots and the events of its worst cases, or to the rows that it stands for. */
 export function incidentSection(report: CaseReport): Content {
-  const [heads = [], rows = []] = incidentTables(report)[0] ?? [];
+  const { record } = report;
+  const [heads] = incidentTables(record, 'folded')[0] ?? [];
+  if (heads === undefined) return false;
   const spans = (cells: readonly string[]): Content => cells.map((cell) => html`<span>${cell}</span>`);
-  const row = (incident: Incident, nth: number): Content => {
+  const row = (incident: Incident): Content => {
     const measured = incident.costs.filter(({ harm }) => harm >= 0);
-    const runs = measured.flatMap((cost) => runOf(cost, report.record.result.summaries ?? []) ?? []);
+    const runs = measured.flatMap((cost) => runOf(cost, record.result.summaries ?? []) ?? []);
     const plots = distinctBy(runs, ({ file, lines }) => `${file} ${lines}`).map((run) =>
       latencyPlot(`Latency in "${run.name}".`, [run]),
     );
     const proofs = measured.map(({ evidence }) => evidenceBlock(report, evidence));
-    return html`<details><summary>${spans(rows[nth] ?? [])}</summary>${plots}${proofs}</details>`;
+    return folded(spans(cellsOf(record, [incident], heads.slice(1))), [plots, proofs]);
   };
-  return (
-    rows.length > 0 &&
-    html`<section class="incidents" aria-label="What happened, and what it cost">
-    <div class="heads">${spans(heads)}</div>${incidentsIn(report).map(row)}
-    <p class="soft">Each cell shows the worst case that clients saw. A row opens to its plot and its evidence.</p></section>`
+  const rows = foldedRows(record).map(({ incidents, cells }) =>
+    incidents.length === 1 ? incidents.map(row) : folded(spans(cells), incidents.map(row)),
   );
+  return html`<section class="incidents" aria-label="What happened, and what it cost">
+    <div class="heads">${spans(heads)}</div>${rows}
+    <p class="soft">Each cell shows the worst case that clients saw. A row opens to its evidence.</p></section>`;
 }

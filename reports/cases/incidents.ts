@@ -1,21 +1,64 @@
 /** The table with which a report begins: a row for each thing that has happened to the target, and what it has cost. */
 import type { Cost, Incident } from '../../engine/search/index.ts';
+import { grouped, sumOf } from '../../model/util/lists.ts';
 import { figure } from './figures.ts';
-import type { CaseReport } from './report.ts';
+import { inOwnWords } from './ownWords.ts';
+import type { CaseRecord } from './record.ts';
+
+/** Heads and rows as text. */
+export type Table = readonly [heads: readonly string[], rows: readonly (readonly string[])[]];
+
+/** Rows that are shown as one. */
+export interface FoldedRow {
+  /** The most harmful first. */
+  readonly incidents: readonly Incident[];
+  readonly cells: readonly string[];
+}
+
+/** The head of the column that counts the lost writes of a store. */
+export const WRITES_LOST = 'acknowledged writes lost';
 
 const FIRST_HEAD = 'what happened';
 
-function columnsOf(incidents: readonly Incident[]): readonly string[] {
-  return [...new Set(incidents.flatMap(({ costs }) => costs.map(({ column }) => column)))];
+/** Times fold into one row only if the same two of these lie around them, so that a hiccup is not shown as an outage. */
+const ORDERS_MS = [3000, 30_000];
+
+/** The heads of the costs, the gravest first. */
+export function columnsOf(incidents: readonly Incident[]): readonly string[] {
+  const fullestFirst = incidents.toSorted((one, other) => other.costs.length - one.costs.length);
+  return [...new Set(fullestFirst.flatMap(({ costs }) => costs.map(({ column }) => column)))];
 }
 
-function costIn({ costs }: Incident, column: string): Cost | undefined {
+/** The cell of a row in this column. */
+export function costIn({ costs }: Incident, column: string): Cost | undefined {
   return costs.find((each) => each.column === column);
 }
 
+/** How many acknowledged writes a row shows as lost. */
+export function writesLostIn({ costs }: Incident): number {
+  return sumOf(costs.map(({ writes }) => writes?.atLeast ?? 0));
+}
+
+/**
+ * A loss may show where no row is measured, such as without any fault, or only in the replay of an earlier finding.
+ * The table must not say "none" above it.
+ */
+function rowsOfFindings({ result }: CaseRecord, measured: readonly Incident[]): readonly Incident[] {
+  if (measured.some((row) => row.times > 0 && (costIn(row, WRITES_LOST)?.harm ?? 0) >= 1)) return [];
+  return result.findings.flatMap(({ status, source = 'the steps of a finding', scenario: { proof } }) => {
+    const lost = proof?.lost?.length ?? 0;
+    if (status !== 'violation' || proof === undefined || lost === 0) return [];
+    const events = proof.events.filter(({ isCited }) => isCited);
+    const evidence = { situation: source, file: proof.file, lines: events.map(({ line }) => line), events };
+    const cost = { column: WRITES_LOST, text: figure(lost), harm: lost, writes: { atLeast: lost }, evidence };
+    return { happened: source, times: 1, costs: [cost] };
+  });
+}
+
 /** The most harmful come first, by the first column in which two differ. */
-export function incidentsIn({ record }: CaseReport): readonly Incident[] {
-  const incidents = record.result.totals?.incidents ?? [];
+export function incidentsIn(record: CaseRecord): readonly Incident[] {
+  const measured = record.result.totals?.incidents ?? [];
+  const incidents = [...measured, ...rowsOfFindings(record, measured)];
   const columns = columnsOf(incidents);
   const harm = (incident: Incident, column: string): number => Math.max(0, costIn(incident, column)?.harm ?? 0);
   return incidents.toSorted(
@@ -23,15 +66,54 @@ export function incidentsIn({ record }: CaseReport): readonly Incident[] {
   );
 }
 
-function cellsOf(incident: Incident, columns: readonly string[]): readonly string[] {
-  const { happened, times } = incident;
-  const name = times === 1 ? happened : `${happened} (${figure(times)} times)`;
-  return [name, ...columns.map((column) => costIn(incident, column)?.text ?? '')];
+/** Whether nothing was lost or damaged, and the target is known to have come back. Such a row has cost only time. */
+function isHarmless({ costs }: Incident): boolean {
+  const times = costs.flatMap(({ ms }) => ms ?? []);
+  const costsOnlyTime = costs.every(({ harm, ms, writes }) => harm <= 0 || (ms !== undefined && !writes?.atLeast));
+  return costsOnlyTime && (times.length === 0 || times.at(-1)?.atMost !== undefined);
+}
+
+/** Two cells have the same result if they differ only in their figures, and those are of one order. */
+function resultOf(cost: Cost | undefined): string {
+  if (cost?.ms === undefined) return cost?.text ?? '';
+  const ms = cost.ms.atMost ?? cost.ms.atLeast;
+  const order = ORDERS_MS.filter((border) => ms >= border).length;
+  return `${order} ${cost.text.replace(/\d[\d.,]*( (ms|s|min)\b)?/g, '')}`;
+}
+
+function nameOf(record: CaseRecord, incidents: readonly Incident[]): string {
+  const { happened = '', times = 1 } = incidents[0] ?? {};
+  const name = inOwnWords(record, happened);
+  if (incidents.length > 1) return `${name}, and ${incidents.length - 1} more like it`;
+  return times <= 1 ? name : `${name} (${figure(times)} times)`;
+}
+
+/** The cells of some rows as those of one, each with the worst case of its column. */
+export function cellsOf(record: CaseRecord, incidents: readonly Incident[], columns: readonly string[]): string[] {
+  const worstIn = (column: string): string =>
+    incidents.flatMap((each) => costIn(each, column) ?? []).sort((one, other) => other.harm - one.harm)[0]?.text ?? '';
+  return [nameOf(record, incidents), ...columns.map((column) => inOwnWords(record, worstIn(column)))];
+}
+
+/** The rows of the first screen, on which those with the same harmless result are one. */
+export function foldedRows(record: CaseRecord): readonly FoldedRow[] {
+  const all = incidentsIn(record);
+  const columns = columnsOf(all);
+  const keyOf = (incident: Incident): unknown =>
+    isHarmless(incident) ? columns.map((column) => resultOf(costIn(incident, column))).join('\n') : incident;
+  return [...grouped(all, keyOf).values()].map((incidents) => ({
+    incidents,
+    cells: cellsOf(record, incidents, columns),
+  }));
 }
 
 /** The table as text. There is none if the target records no incidents. */
-export function incidentTables(report: CaseReport): readonly (readonly [readonly string[], (readonly string[])[]])[] {
-  const incidents = incidentsIn(report);
-  const columns = columnsOf(incidents);
-  return incidents.length === 0 ? [] : [[[FIRST_HEAD, ...columns], incidents.map((each) => cellsOf(each, columns))]];
+export function incidentTables(record: CaseRecord, extent: 'folded' | 'whole'): readonly Table[] {
+  const all = incidentsIn(record);
+  const columns = columnsOf(all);
+  const rows =
+    extent === 'folded'
+      ? foldedRows(record).map(({ cells }) => cells)
+      : all.map((each) => cellsOf(record, [each], columns));
+  return all.length === 0 ? [] : [[[FIRST_HEAD, ...columns], rows]];
 }

@@ -33,6 +33,7 @@ export function caseJson(report: CaseReport): Report {
     ...(unproven.length > 0 && { notRuledOut: unproven }),
     ...(notTried.length > 0 && { notTried }),
     ...(totals && { recorded: recordedJson(report, totals) }),
+    ...(report.changes && { changes: report.changes }),
     ...(bailed && { bailed }),
   };
 }

@@ -87,6 +87,10 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notSelected?: readonly ListedProperty[];
   /** What no case tries, each with its reason or remedy. */
   readonly notTried?: readonly string[];
+  /** Those of these lines that every run on such a target has. The first screen leaves them out. */
+  readonly usualLimits?: readonly string[] | undefined;
+  /** Whether it is a library, which reports call neither a node nor a cluster. */
+  readonly isLibrary?: boolean | undefined;
   /**
    * What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are,
    * but one that begins with `The fault NAME` only if that fault has come.
@@ -134,6 +138,12 @@ export interface CaseDescription {
   readonly setup?: string | undefined;
   /** What should have happened; the title of the property when absent. */
   readonly expected?: string | undefined;
+  /** What is wrong, in the words of the target's owner; the kind of the failure when absent. A cause follows a comma. */
+  readonly harm?: string | undefined;
+  /** The usual repair. */
+  readonly advice?: string | undefined;
+  /** A line for a shell that shows the failure without the kit. */
+  readonly proofCommand?: string | undefined;
   readonly timeline?: readonly TimelineEntry[] | undefined;
   readonly logs?: readonly ProgramLog[] | undefined;
   /** The cases that run before the steps. */

@@ -1,11 +1,13 @@
 import { command } from '../html/finding.ts';
 import { keptSection, pageHeader } from '../html/layout.ts';
-import { folded, html, type Markup, scrolling, table } from '../html/markup.ts';
+import { type Content, folded, html, type Markup, scrolling, table } from '../html/markup.ts';
 import { listOverview } from '../html/overview.ts';
 import { pageOf } from '../html/page.ts';
 import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
+import { changeText } from './changes.ts';
 import { writeLines } from './figures.ts';
+import { briefOf, changesFileText, gapLines } from './firstScreen.ts';
 import { gridSection } from './grid.ts';
 import {
   claimList,
@@ -34,33 +36,50 @@ import {
 /** A timeline with more events is closed at first. */
 const MOST_OPEN_EVENTS = 60;
 
-/** `report.html`. */
+/** `report.html`. For a target with histories, all but the first screen is folded. */
 export function casePage(report: CaseReport): string {
-  const { record, verdict, headline, verdictLine, findings } = report;
+  const { record, verdict, headline, verdictLine, findings, totals } = report;
   const { summaries = [] } = record.result;
-  const { totals } = report;
   const inTiles = totals ? writeLines(totals) : [];
   const lines = runLines(report).filter((line) => !inTiles.includes(line));
-  const incidents = incidentSection(report);
-  const sections = [
-    incidents && [incidents, lines.map((line) => html`<p class="soft">${line}</p>`)],
-    findings.map((each) => section(report, each)),
-    totals && figureTiles(totals),
-    keptSection(keptGroups(report)),
-    claimList(report),
-    limitLists(report).map((list) => listOverview(...list)),
-    gridSection(summaries),
-    overviewPlot(summaries),
-    hitSection(report),
-    listOverview('Subjects', subjectLines(report)),
-    propertySection(report),
-    scenarioSection(report),
-    totals && errorSection(totals),
-  ];
+  const soft = (texts: readonly string[]): Content => texts.map((text) => html`<p class="soft">${text}</p>`);
+  const details: Readonly<Record<string, Content>> = {
+    'The promises': [
+      keptSection(keptGroups(report)),
+      listOverview('Subjects', subjectLines(report)),
+      propertySection(report),
+    ],
+    'All that the verdict does not cover': limitLists(report).map((list) => listOverview(...list)),
+    'What was run': [
+      totals && [soft(lines), figureTiles(totals)],
+      gridSection(summaries),
+      overviewPlot(summaries),
+      hitSection(report),
+    ],
+    'The histories': [claimList(report), scenarioSection(report), totals && errorSection(totals)],
+  };
+  const sections = totals
+    ? [
+        incidentSection(report),
+        findings.map((each) => briefSection(report, each)),
+        changeSection(report),
+        gapLines(report).map((line) => html`<p class="gap">${line}</p>`),
+        html`<h2>Details</h2>`,
+        Object.entries(details).map(([title, content]) => folded(title, content)),
+      ]
+    : [findings.map((each) => wholeSection(report, each)), Object.values(details)];
   return pageOf(
     `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${plain(record.target)}`,
-    html`${pageHeader(verdictTones[verdict], headline, incidents ? [] : lines)}<main>${sections}</main>`,
+    html`${pageHeader(verdictTones[verdict], headline, totals ? [] : lines)}<main>${sections}</main>`,
   );
+}
+
+function changeSection(report: CaseReport): Content {
+  if (report.changes === undefined) return false;
+  const { proposed, trial: [heads, ...rows] = [], remarks, file } = report.changes;
+  return html`<section class="changes"><h2>What to change</h2><ul>${proposed.map((each) => html`<li>${changeText(each)}</li>`)}</ul>
+    ${heads && table('The trial', heads, rows)}${remarks.map((remark) => html`<p>${remark}</p>`)}
+    ${file !== undefined && html`<p>${changesFileText(report)} (<a href="${file}">open it</a>)</p>`}</section>`;
 }
 
 function propertySection(report: CaseReport): Markup {
@@ -74,9 +93,23 @@ function propertySection(report: CaseReport): Markup {
   return html`<section><h2>Properties</h2>${table('Properties', heads, marked)}</section>`;
 }
 
-function section(report: CaseReport, finding: ReportedFinding): Markup {
-  const { heading, status, expected, failure, about, scenario, command: line, promotion } = finding;
-  const [seen, ...log] = failure.message.split('\n');
+function briefSection(report: CaseReport, finding: ReportedFinding): Markup {
+  const { title, seen } = briefOf(report, finding);
+  const details = [html`<p class="claim good"><b>Expected</b>${finding.expected}</p>`, proofOf(report, finding)];
+  return html`<section class="finding">${title !== undefined && html`<h3>${title}</h3>`}<p>${seen}</p>
+    ${folded('Steps, evidence, and how to see it again', details)}</section>`;
+}
+
+function wholeSection(report: CaseReport, finding: ReportedFinding): Markup {
+  const { heading, expected, failure } = finding;
+  return html`<section class="finding"><h2>${heading}</h2>
+    <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${failure.message.split('\n')[0]}</p></div>
+    ${proofOf(report, finding)}</section>`;
+}
+
+function proofOf(report: CaseReport, finding: ReportedFinding): Markup {
+  const { status, failure, about, scenario, command: line, promotion } = finding;
+  const log = failure.message.split('\n').slice(1);
   const steps = [
     ...setupLines(scenario).map((text) => html`<p>${text}</p>`),
     ...(scenario.steps.length > 0 ? [table('Steps', ...stepTable(scenario))] : []),
@@ -84,11 +117,10 @@ function section(report: CaseReport, finding: ReportedFinding): Markup {
     ...(scenario.timeline?.length ? [timeline(scenario.timeline, scenario.proof === undefined)] : []),
     ...(scenario.logs ?? []).map(({ name, text }) => folded(logTitle(name), html`<pre>${text}</pre>`)),
   ];
-  return html`<section class="finding"><h2>${heading}</h2>
-    <div class="pair"><p class="claim good"><b>Expected</b>${expected}</p><p class="claim bad"><b>Seen</b>${seen}</p></div>
-    ${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}${steps.length > 0 && (status === 'violation' ? html`<h3>Steps</h3>${steps}` : folded('Steps', steps))}
+  return html`${log.length > 0 && html`<pre>${log.join('\n')}</pre>`}${steps.length > 0 && (status === 'violation' ? html`<h3>Steps</h3>${steps}` : folded('Steps', steps))}
     <h3>Reproduce</h3><p class="soft">${about}</p>${command({ purpose: 'See it again', line })}
-    ${promotion !== undefined && command({ purpose: 'Keep it as a regression test', line: promotion })}</section>`;
+    ${scenario.proofCommand !== undefined && command({ purpose: 'See it without the kit', line: scenario.proofCommand })}
+    ${promotion !== undefined && command({ purpose: 'Keep it as a regression test', line: promotion })}`;
 }
 
 /** Time runs down, with a column for each lane. */

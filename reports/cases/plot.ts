@@ -21,6 +21,8 @@ export interface PlotMark {
 
 const [WIDTH, LEFT, RIGHT, TOP, ROW, HEIGHT, LETTER] = [1100, 64, 1088, 20, 16, 170, 6.5];
 
+const FEWEST_POINTS = 20;
+
 /** Shapes differ as well as colours. Each is a path from its point. */
 const symbols: Record<CallSeries['outcome'], { legend: string; path: string; ink: string; width: number }> = {
   read: { legend: 'read', path: 'm-1.5 0h3', ink: 'busy-ink', width: 1.4 },
@@ -142,10 +144,11 @@ function legend({ series, bands }: Layout): Content {
   ];
 }
 
-/** One run, or several end to end. Nothing if they have neither calls nor faults. */
+/** One run, or several end to end. Nothing if they have too few calls to show anything. */
 export function latencyPlot(caption: string, runs: readonly PlottedRun[], marks: readonly PlotMark[] = []): Content {
   const layout = layoutOf(runs);
-  const { series, bands, x, y, bottom } = layout;
+  const { series, x, y, bottom } = layout;
+  if (series.flatMap(({ atMs }) => atMs).length < FEWEST_POINTS) return false;
   const pointsOf = ({ fromMs, atMs, latencyMs }: Layout['series'][number]) =>
     atMs.map((ms, nth): Point => [x(fromMs + ms), y(latencyMs[nth] ?? 1)]);
   const calls = callOutcomes.map((each) =>
@@ -153,8 +156,5 @@ export function latencyPlot(caption: string, runs: readonly PlottedRun[], marks:
   );
   const picture = html`<svg class="wide" viewBox="0 0 ${WIDTH} ${bottom + 22 + marks.length * ROW}" role="img" aria-label="${caption}">
     ${axes(layout)}${runLabels(layout)}${faultBands(layout)}${calls}${markLabels(layout, marks)}</svg>`;
-  return (
-    series.length + bands.length > 0 &&
-    html`<figure>${scrolling(caption, picture)}<figcaption>${caption} &nbsp; ${legend(layout)}</figcaption></figure>`
-  );
+  return html`<figure>${scrolling(caption, picture)}<figcaption>${caption} &nbsp; ${legend(layout)}</figcaption></figure>`;
 }

@@ -25,6 +25,7 @@ import {
 } from '../../model/util/schema.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { version as kit } from '../version.ts';
+import { type Changes, changesSchema } from './changes.ts';
 import type {
   CaseDescription,
   CaseKind,
@@ -55,6 +56,9 @@ export interface CaseRecord {
   readonly notChecked: NonNullable<OpenCaseTarget['notChecked']>;
   readonly notSelected?: OpenCaseTarget['notSelected'];
   readonly notTried?: OpenCaseTarget['notTried'];
+  readonly usualLimits?: OpenCaseTarget['usualLimits'];
+  readonly isLibrary?: OpenCaseTarget['isLibrary'];
+  readonly changes?: Changes | undefined;
   readonly notes?: OpenCaseTarget['notes'];
   readonly faults?: OpenCaseTarget['faults'];
   readonly histories?: OpenCaseTarget['histories'];
@@ -87,7 +91,8 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  const scope = { properties, notChecked, notSelected, notTried, notes, faults };
+  const { usualLimits, isLibrary } = opened;
+  const scope = { properties, notChecked, notSelected, notTried, usualLimits, isLibrary, notes, faults };
   return { target, baseline, seed, version, source, ...scope, histories, kit, result };
 }
 
@@ -113,6 +118,9 @@ const finding = open<CaseFinding<DescribedCase>>({
     columns: optional(texts),
     setup: optional(words),
     expected: optional(words),
+    harm: optional(words),
+    advice: optional(words),
+    proofCommand: optional(words),
     timeline: optional(listOf(entry)),
     logs: optional(listOf(open<ProgramLog>({ name: words, text: words }))),
     earlier: optional(texts),
@@ -144,6 +152,9 @@ export const caseRecordSchema = open<CaseRecord>({
   ),
   notSelected: optional(listOf(open<ListedProperty>(property))),
   notTried: optional(texts),
+  usualLimits: optional(texts),
+  isLibrary: optional(flag),
+  changes: optional(changesSchema),
   notes: optional(texts),
   faults: optional(listOf(open<ListedFault>({ name: words, title: words, targets: optional(texts) }))),
   histories: optional(listOf(historyName)),

@@ -13,16 +13,19 @@ import {
   type Totals,
   uncheckedIn,
 } from '../../engine/search/index.ts';
-import { sumOf } from '../../model/util/lists.ts';
+import { distinctBy, sumOf } from '../../model/util/lists.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
+import type { Changes } from './changes.ts';
 import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
-import { caseHeadline, isPartial } from './headline.ts';
+import { caseHeadline, harmOf, isPartial } from './headline.ts';
+import { incidentsIn, writesLostIn } from './incidents.ts';
 import type { CaseKind } from './kind.ts';
 import { outOfTimeText } from './outOfTime.ts';
+import { inOwnWords } from './ownWords.ts';
 import type { CaseRecord, DescribedCase } from './record.ts';
 
 /** Where a report goes, and whether its search has ended. */
@@ -55,7 +58,7 @@ export interface CaseReport extends CaseSetting, CaseVerdict {
   /** The verdict in a few words, for the last line of a terminal. */
   readonly verdictLine: string;
   readonly extent: string;
-  /** Those of the record, but `lost` counts each finding once, and not again for each run that has repeated it. */
+  /** Those of the record, but `lost` is the sum of the table's rows, so that the two agree. */
   readonly totals: Totals | undefined;
   /** Sentences with the date, the versions and the counts, if the target records histories. */
   readonly facts: readonly string[];
@@ -64,6 +67,7 @@ export interface CaseReport extends CaseSetting, CaseVerdict {
   readonly subjects: readonly SubjectResult[];
   /** The gravest first. */
   readonly findings: readonly ReportedFinding[];
+  readonly changes: Changes | undefined;
 }
 
 type Wording = Pick<CaseKind, 'stepNoun' | 'extent'>;
@@ -93,7 +97,7 @@ export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: 
   const extent = kind.extent?.(result, record) ?? extentText(record, stepNoun);
   const subjects = subjectVerdicts(record, properties);
   const cause = causeOfUnknown(verdict.properties, result);
-  const lost = sumOf(result.findings.map(({ scenario }) => scenario.proof?.lost?.length ?? 0));
+  const lost = sumOf(incidentsIn(record).map(writesLostIn));
   const totals = result.totals && { ...result.totals, lost };
   return {
     ...verdict,
@@ -117,6 +121,7 @@ export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: 
     notTried: notTriedIn(record, result),
     subjects,
     findings: reportedFindings(record, out, stepNoun),
+    changes: changesIn(record),
   };
 }
 
@@ -132,6 +137,16 @@ function withUnchecked(record: CaseRecord): CaseRecord {
     properties: record.properties.filter(({ id }) => !reasons.has(id)),
     notChecked: [...record.notChecked, ...unchecked],
   };
+}
+
+/** The target's own proposals, and then the usual repair of each violation. Undefined if there is nothing to say. */
+function changesIn({ changes, result }: CaseRecord): Changes | undefined {
+  const repairs = result.findings.flatMap(({ status, scenario: { advice } }) =>
+    status === 'violation' && advice !== undefined ? { what: advice, isTried: false } : [],
+  );
+  const proposed = distinctBy([...(changes?.proposed ?? []), ...repairs], ({ what }) => what);
+  const remarks = changes?.remarks ?? [];
+  return proposed.length + remarks.length === 0 ? undefined : { ...changes, proposed, remarks };
 }
 
 /** Lost writes come first, and a missed deadline last. Findings with a cause are in the order of their harm already. */
@@ -224,7 +239,8 @@ function subjectVerdicts(record: CaseRecord, properties: readonly CaseProperty[]
   });
 }
 
-function reportedFindings({ result, properties, target }: CaseRecord, out: string, noun: string): ReportedFinding[] {
+function reportedFindings(record: CaseRecord, out: string, noun: string): ReportedFinding[] {
+  const { result, properties, target } = record;
   const findings = findingStatuses.flatMap((status) => result.findings.filter((each) => each.status === status));
   const folders = foldersOf(findings.map(({ failure }) => failure));
   return findings.map((finding, nth) => {
@@ -235,7 +251,7 @@ function reportedFindings({ result, properties, target }: CaseRecord, out: strin
       ...finding,
       folder,
       path,
-      heading: `${labels[status]}: ${failure.known ?? failure.kind} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
+      heading: `${labels[status]}: ${failure.known ?? inOwnWords(record, harmOf(finding))} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
       about: originText(finding, noun),
       command: kitCommand(

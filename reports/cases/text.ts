@@ -6,15 +6,16 @@ import { grouped } from '../../model/util/lists.ts';
 import { keptBlocks, listBlocks } from '../markdown.ts';
 import type { PromiseGroup } from '../outline/promises.ts';
 import { subjectExtent } from '../subjects.ts';
-import { codeBlock, markdown, markdownTable, plain } from '../text.ts';
+import { codeBlock, LONGEST_TEXT, markdown, markdownTable, plain } from '../text.ts';
+import { changeText } from './changes.ts';
 import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
+import { changesFileText } from './firstScreen.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
-import { incidentTables } from './incidents.ts';
+import { incidentTables, type Table } from './incidents.ts';
 import type { CaseDescription, ListedProperty } from './kind.ts';
+import { inOwnWords } from './ownWords.ts';
 import type { CaseRecord } from './record.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
-
-type Table = readonly [heads: readonly string[], rows: readonly (readonly string[])[]];
 
 /** The file beside a fixture that names all lost writes. */
 export const LOST_FILE = 'lost.txt';
@@ -121,7 +122,7 @@ export function limitLists({ record, verdict, properties, unproven, notTried }: 
   const isExplained = verdict === 'violates' && record.result.interrupted === undefined;
   const hidden = `${amount(open.length, 'promise')} got no verdict in this run: ${open.map(({ id }) => id).join(', ')}`;
   const notSelected = leftOut(record);
-  return filled({
+  const lists = filled({
     'No verdict': isExplained ? [] : byReason(open),
     'Not checked': [
       ...(isExplained && open.length > 0 ? [hidden] : []),
@@ -134,6 +135,7 @@ export function limitLists({ record, verdict, properties, unproven, notTried }: 
         ? ['all that comes after the first violation (see --bail)']
         : notTried,
   });
+  return lists.map(([title, lines]) => [title, lines.map((line) => inOwnWords(record, line))]);
 }
 
 /** A line for each subject. */
@@ -151,9 +153,10 @@ function firstOf(lines: readonly string[], most: number): readonly string[] {
  */
 function scopeLists(report: CaseReport, mostFacts = 8): readonly List[] {
   const errors = (report.record.result.totals?.errors ?? []).map(({ name, count }) => `${figure(count)} × ${name}`);
-  const facts = report.claims.map(({ bug, evidence }) =>
-    evidence.length === 0 ? bug : `${bug} (${citationText(evidence)})`,
-  );
+  const facts = report.claims.map(({ bug, evidence }) => {
+    const fact = inOwnWords(report.record, bug);
+    return evidence.length === 0 ? fact : `${fact} (${citationText(evidence)})`;
+  });
   return filled({
     'What the histories show': firstOf(facts, mostFacts),
     ...Object.fromEntries(limitLists(report)),
@@ -170,7 +173,7 @@ export function listTexts(report: CaseReport, mostFacts?: number): readonly stri
 
 /** A heading and its indented lines. */
 export function listText(heading: string, lines: readonly string[]): string {
-  return [plain(heading), ...lines.map((line) => `  ${plain(line)}`)].join('\n');
+  return [plain(heading), ...lines.map((line) => `  ${plain(line, LONGEST_TEXT)}`)].join('\n');
 }
 
 function proofLines({ scenario: { proof }, path }: ReportedFinding): readonly string[] {
@@ -182,7 +185,7 @@ function proofLines({ scenario: { proof }, path }: ReportedFinding): readonly st
 
 /** Lines with a label in a column before them, as the reports of the reference have them. */
 function labelled(label: string, lines: readonly string[]): readonly string[] {
-  return lines.map((line, nth) => `${(nth === 0 ? label : '').padEnd(10)}${plain(line)}`);
+  return lines.map((line, nth) => `${(nth === 0 ? label : '').padEnd(10)}${plain(line, LONGEST_TEXT)}`);
 }
 
 /** A finding as plain text. */
@@ -206,12 +209,22 @@ export function noteText({ heading, failure, command }: ReportedFinding): string
   return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
+function changeBlocks(report: CaseReport): readonly string[] {
+  const { proposed = [], trial: [heads, ...rows] = [], remarks = [] } = report.changes ?? {};
+  const file = changesFileText(report);
+  return [
+    ...listBlocks('What to change', [...proposed.map(changeText), ...remarks, ...(file === undefined ? [] : [file])]),
+    ...(heads === undefined ? [] : [tableMarkdown([heads, rows])]),
+  ];
+}
+
 /** `report.md`. Timelines and logs are long, so only the `trace.md` of each finding has them. */
 export function caseMarkdown(report: CaseReport): string {
   const hits = hitTable(report.record.faults, report.record.result.totals?.hits);
   const blocks = [
     `# ${markdown(report.headline)}`,
-    ...incidentTables(report).map(tableMarkdown),
+    ...incidentTables(report.record, 'whole').map(tableMarkdown),
+    ...changeBlocks(report),
     ...runLines(report).map(markdown),
     ...report.findings.map((each) =>
       findingMarkdown({ ...each, scenario: { ...each.scenario, timeline: [], logs: [] } }),
@@ -238,7 +251,7 @@ export function findingMarkdown(finding: ReportedFinding): string {
   const inBlock = (lines: readonly string[]): string =>
     codeBlock(
       'text',
-      lines.map((line) => plain(line)),
+      lines.map((line) => plain(line, LONGEST_TEXT)),
     );
   const evidence = proofLines(finding);
   return [

@@ -1,3 +1,5 @@
+import wrapAnsi from 'wrap-ansi';
+import { sumOf } from '../../model/util/lists.ts';
 import { plain } from '../text.ts';
 
 /** One column of a table on a terminal. A bare head is aligned to the left. */
@@ -21,4 +23,45 @@ export function alignedTable(columns: readonly Column[], rows: readonly (readonl
     return cell.padEnd(widths[nth] ?? 0);
   };
   return lines.map((line) => line.map(pad).join('  ').trimEnd()).join('\n');
+}
+
+/** A column stays this wide, even if the table then does not fit. */
+const NARROWEST = 12;
+
+/** A figure stays on the line of its unit. */
+function linesOf(cell: string, width: number): string[] {
+  const bound = cell.replace(/(?<=\d) (?=(ms|s|min)\b)/g, '\u00a0');
+  return wrapAnsi(bound, width, { hard: true }).replaceAll('\u00a0', ' ').split('\n');
+}
+
+/** Narrows one column after the other until all fit, always the one whose cells then need the fewest further lines. */
+function widthsWithin(rows: readonly (readonly string[])[], room: number): readonly number[] {
+  const heightWith = (widths: readonly number[]): number =>
+    sumOf(rows.map((row) => Math.max(...widths.map((width, nth) => linesOf(row[nth] ?? '', width).length))));
+  let widths = (rows[0] ?? []).map((_, nth) => Math.max(1, ...rows.map((row) => row[nth]?.length ?? 0)));
+  while (sumOf(widths) > room) {
+    const choices = widths.flatMap((width, nth) => {
+      const narrower = widths.with(nth, Math.max(NARROWEST, Math.min(width - 1, room)));
+      return width > NARROWEST ? { narrower, width, height: heightWith(narrower) } : [];
+    });
+    const [best] = choices.sort((one, other) => one.height - other.height || other.width - one.width);
+    if (best === undefined) break;
+    widths = best.narrower;
+  }
+  return widths;
+}
+
+/** The same for a terminal of this width. A cell that is too long goes on in the next line. */
+export function fittedTable(heads: readonly string[], rows: readonly (readonly string[])[], columns: number): string {
+  const all = [heads, ...rows].map((row) => heads.map((_, nth) => plain(row[nth] ?? '')));
+  // The further lines of a row are set in by one blank, which shows where the next row begins.
+  const widths = widthsWithin(all, columns - 2 * (heads.length - 1) - 1);
+  const lines = all.flatMap((row) => {
+    const cells = row.map((cell, nth) => linesOf(cell, widths[nth] ?? 1));
+    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, at) => {
+      const line = cells.map((cell, nth) => (cell[at] ?? '').padEnd(widths[nth] ?? 0)).join('  ');
+      return `${at === 0 ? '' : ' '}${line}`.trimEnd();
+    });
+  });
+  return lines.join('\n');
 }

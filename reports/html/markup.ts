@@ -1,7 +1,4 @@
-import { clip } from '../text.ts';
-
-/** Longest text on a page, in UTF-16 units. */
-const TEXT_LENGTH = 4_000;
+import { clip, LONGEST_TEXT } from '../text.ts';
 
 /** HTML that is safe to insert. Only `html` and constants of our own make it. */
 export interface Markup {
@@ -24,7 +21,7 @@ function rendered(content: Content): string {
 }
 
 function escaped(text: string): string {
-  return clip(text, TEXT_LENGTH)
+  return clip(text, LONGEST_TEXT)
     .replace(/(?![\n\t])[\p{Cc}\p{Cf}\p{Cs}]/gu, '')
     .replace(/[&<>"']/g, (mark) => `&#${mark.charCodeAt(0)};`);
 }

@@ -48,6 +48,10 @@ summary { padding: 3px 0; cursor: pointer; }
 .incidents .heads { color: var(--soft); font-size: 13px; font-weight: bold; }
 .incidents summary span:first-child::before { content: "\\25B8  "; color: var(--soft); }
 .incidents [open] > summary span:first-child::before { content: "\\25BE  "; }
+.incidents details details > summary { color: var(--soft); }
+.finding > h3:first-child { margin-top: 6px; }
+.changes tbody th { width: 30%; white-space: normal; }
+.gap { margin-top: 16px; color: var(--soft); }
 .fact { margin: 8px 0 8px 4px; padding-left: 16px; border-left: 2px solid var(--rule); }
 .proof td:nth-child(2) { width: 1%; white-space: nowrap; }
 .finding { margin: 8px 0; padding: 6px 16px; border: 1px solid var(--rule); border-radius: 8px; }

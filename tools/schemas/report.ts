@@ -41,6 +41,7 @@ import {
 import type { Basis } from '../../properties/questions/index.ts';
 import { subjectNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
+import { changesSchema } from '../../reports/cases/changes.ts';
 import { citationSchema, recordedRunSchema, unprovenSchema } from '../../reports/cases/summarySchema.ts';
 import type { OldBugDocument } from '../../reports/oldBugs/entries.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
@@ -288,6 +289,7 @@ const report = described(
     ),
     notTried: optional('Faults and workloads that the verdict does not cover.', texts),
     recorded: optional('What the histories of a run on a system show.', recordedRunSchema),
+    changes: optional('What to change in a system, and what the trial of that has shown.', changesSchema),
     situations: optional(
       'What became of the coverage goals of the scripted scenarios. One with a reason was not reached.',
       listOf(situation),

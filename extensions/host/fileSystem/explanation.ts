@@ -17,6 +17,12 @@ export interface Explanation {
   readonly operations: readonly string[];
 }
 
+/** A write, and when its acknowledgement arrived. */
+interface Answer {
+  readonly id: string;
+  readonly ms: number;
+}
+
 const SHOWN = { before: 20, after: 3, earlierLost: 5 };
 
 const ruleTexts: Record<Loss['rule'], string> = {
@@ -108,12 +114,31 @@ function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | un
   return isOwn ? ', before its data was synced' : `, before the data of ${listOfPaths(writes)} was synced`;
 }
 
-function operationsAround(model: DiskModel, crash: Crash, lost: ReadonlySet<Operation>): readonly string[] {
+/** The line for the writes that were acknowledged between two instants, if there are any. */
+function answersBetween(answers: readonly Answer[], fromMs: number, toMs: number): readonly string[] {
+  const ids = answers.flatMap(({ id, ms }) => (fromMs <= ms && ms < toMs ? id : []));
+  const named = ids.length > 3 ? `${ids.length} writes, up to ${ids.at(-1)}` : ids.join(', ');
+  return ids.length === 0 ? [] : [`-- acknowledged: ${named} --`];
+}
+
+function operationsAround(model: DiskModel, crash: Crash, answers: readonly Answer[]): readonly string[] {
+  const lost = new Set(model.lostIn(crash));
   const { operations, writebacks = [] } = model.recording;
   const first = Math.max(0, crash.after - SHOWN.before);
-  const lostEarlier = operations.slice(0, first).filter((operation) => lost.has(operation));
+  const earlier = operations.slice(0, first);
+  const lostEarlier = earlier.filter((operation) => lost.has(operation)).slice(0, SHOWN.earlierLost);
+  const shownEarlier = earlier.filter((each) => each.kind === 'failure' || lostEarlier.includes(each));
   const inPart = ['one page', 'torn write', 'old length'].includes(crash.loss.rule) ? ' in part' : '';
-  const lineOf = (operation: Operation): string => `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
+  const lineOf = (operation: Operation): string => {
+    if (operation.kind === 'failure') return `${operation.text}  <-- the failed call`;
+    return `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
+  };
+  const answersAfter = (index: number): readonly string[] =>
+    answersBetween(
+      answers,
+      operations[index]?.endedMs ?? 0,
+      operations[index + 1]?.endedMs ?? Number.POSITIVE_INFINITY,
+    );
   const writebacksAfter = (index: number): readonly string[] => [
     ...new Set(
       writebacks.flatMap(({ after, path }) => (after === index + 1 ? `sync_file_range(${path}): no sync` : [])),
@@ -122,16 +147,21 @@ function operationsAround(model: DiskModel, crash: Crash, lost: ReadonlySet<Oper
   const next = operations.slice(crash.after, crash.after + SHOWN.after);
   const crashMs = next[0]?.endedMs ?? 0;
   return [
-    ...lostEarlier.slice(0, SHOWN.earlierLost).map(lineOf),
+    ...shownEarlier.map(lineOf),
     ...(first > 0 ? ['...'] : []),
-    ...operations.slice(first, crash.after).flatMap((each, nth) => [lineOf(each), ...writebacksAfter(first + nth)]),
+    ...operations
+      .slice(first, crash.after)
+      .flatMap((each, nth) => [lineOf(each), ...writebacksAfter(first + nth), ...answersAfter(first + nth)]),
     crash.loss.rule === 'nothing' ? '-- killed --' : '-- power lost --',
     ...next.map(({ text, beganMs }) => `${text}: ${beganMs < crashMs ? 'had not returned' : 'came later'}`),
   ];
 }
 
-/** Explains a crash to the maintainer of the program. */
-export function explain(model: DiskModel, crash: Crash): Explanation {
+/**
+ * Explains a crash to the maintainer of the program.
+ * @param answers the writes that the program has acknowledged, which are marked among its operations.
+ */
+export function explain(model: DiskModel, crash: Crash, answers: readonly Answer[] = []): Explanation {
   const lost = model.lostIn(crash);
   const done = model.recording.operations.slice(0, crash.after);
   const last = done.findLast(({ kind }) => kind !== 'sync');
@@ -140,6 +170,6 @@ export function explain(model: DiskModel, crash: Crash): Explanation {
   return {
     text: `${what} ${when}${unsafePart(crash.loss, lost, last)}`,
     rule: `${fileSystemsOf(model, crash)}: ${ruleOf(model, crash)}${writebackClause(model, crash, new Set(lost))}`,
-    operations: operationsAround(model, crash, new Set(lost)),
+    operations: operationsAround(model, crash, answers),
   };
 }

@@ -42,13 +42,20 @@ export function endOf({ exitCode, signalCode }: ChildProcess): string {
   return signalCode === null ? `ended with exit code ${exitCode}` : `was ended by ${signalCode}`;
 }
 
+/** A frame of a stack trace, as Java and Node.js print them below the message of an error. */
+const STACK_FRAME = /^\s+(at |\.\.\. \d+ more)/;
+
 /** The end of a program's output without secrets, to be appended to a sentence. */
 export function lastLines(output: string): string {
   const lines = redact(output.slice(-LONGEST_TAIL))
-    .slice(-800)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  return lines.length === 0 ? '' : `: ${lines.slice(-4).join(' | ')}`;
+  // What follows the last frame, such as the fields of an error and the release of Node.js, says less than its message.
+  const lastFrame = lines.findLastIndex((line) => STACK_FRAME.test(line));
+  const endsInTrace = lastFrame >= 0 && lines.at(-1)?.startsWith('Node.js v');
+  const told = lines.slice(0, endsInTrace ? lastFrame : undefined).filter((line) => !STACK_FRAME.test(line));
+  const end = told.slice(-4).join(' | ').slice(-800);
+  return end === '' ? '' : `: ${end}`;
 }
 
 /** Whether there is a process, and it has not ended. */

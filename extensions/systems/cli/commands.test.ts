@@ -68,7 +68,7 @@ const saying = (code: number, text: string) => ({ code, text: expect.stringConta
 
 test('a finding is promoted to a test that is red until the system is fixed', { tags: 'long' }, async () => {
   const broken = `${sound}#forgetful`;
-  expect(await certify(broken, '--property', 'DU-1', '--bail')).toEqual(saying(1, '2. crash a'));
+  expect(await certify(broken, '--property', 'DU-1', '--bail', '--verbose')).toEqual(saying(1, '2. crash a'));
   const warnings: string[] = [];
   earlierCases(out, { target: 'memory:', profile: 'documented', isKnown: () => false }, (line) => warnings.push(line));
   expect(warnings).toEqual([]);
@@ -83,7 +83,7 @@ test('a finding is promoted to a test that is red until the system is fixed', { 
 });
 
 test('a certificate states what its history shows', { tags: 'long' }, async () => {
-  expect(await certify(sound, '--property', 'DU-1')).toEqual(
+  expect(await certify(sound, '--property', 'DU-1', '--verbose')).toEqual(
     saying(0, 'all nodes crash under load: a was down after a crash'),
   );
 });
@@ -194,7 +194,7 @@ test('--nemesis refuses what cannot be had, also from a configuration file', { t
 
 test('the last finding does not decide a run without its fault', { tags: 'long' }, async () => {
   const withFaults = (names: string) =>
-    certify(`${sound}#unsynced`, '--property', 'DU-1', '--bail', '--shrink', '0', '--nemesis', names);
+    certify(`${sound}#unsynced`, '--property', 'DU-1', '--bail', '--shrink', '0', '--verbose', '--nemesis', names);
   expect(await withFaults('power')).toEqual(saying(1, 'cut the power'));
   expect(await withFaults('none')).toEqual(saying(0, 'not tried again'));
 });

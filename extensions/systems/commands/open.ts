@@ -14,8 +14,10 @@ import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
+import { ONLY_ONE_NODE } from '../stores/driver/library.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { type StoreFile, storeFile } from './file.ts';
+import { addProof } from './proof/proof.ts';
 import { Turns } from './turns.ts';
 
 const NODE = 'store';
@@ -30,8 +32,8 @@ const ADVICE = {
   putKey: TO_OVERWRITE,
   deleteKey: TO_OVERWRITE,
   readKeys: TO_OVERWRITE,
-  partition: 'the store has only one node',
-  replace: 'the store has only one node',
+  partition: ONLY_ONE_NODE,
+  replace: ONLY_ONE_NODE,
 };
 
 /** The node, and the commands that run on it. */
@@ -173,6 +175,8 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       ...(serverVersion !== undefined && { serverVersion }),
       ...(notPromised !== undefined && { notPromised }),
       unavailable: ADVICE,
+      addProof: async (destination, state) =>
+        addProof(destination, { file, folder, data: processes.folder(NODE), settleMs: node.settleMs }, state),
       start: () => node.start(),
       stop: () => node.stop(),
       stopGracefully: () => node.shutDown(),

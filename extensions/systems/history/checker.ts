@@ -12,6 +12,10 @@ export interface Violation {
   /** A few fixed words that tell it from other failures of the property. */
   readonly kind: string;
   readonly message: string;
+  /** The usual repair, which reports list under "What to change". */
+  readonly advice?: string | undefined;
+  /** A line for a shell that shows it without the kit. */
+  readonly proofCommand?: string;
   /** A missed deadline. The machine may be at fault, so it counts only if it recurs on a fresh system. */
   readonly isLate?: boolean;
   /** It is reported, but does not decide the verdict. */

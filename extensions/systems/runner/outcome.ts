@@ -7,10 +7,12 @@
 import type { CaseFailure, Checked, RunSummary } from '../../../engine/search/index.ts';
 import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '../../../reports/cases/kind.ts';
 import { redact } from '../../host/processes/secrets.ts';
+import type { Violation } from '../history/checker.ts';
 import type { TimelineEvent } from '../history/checking.ts';
 import type { Account } from '../history/journal.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import type { AnyKind, EarlierScenario, SystemScenario } from '../scenarios/kind.ts';
+import { isLibrary, ONLY_ONE_NODE } from '../stores/driver/library.ts';
 import type { Played } from './instance.ts';
 import { errorsOfNamed } from './logs.ts';
 import type { Plan } from './plan.ts';
@@ -29,7 +31,10 @@ export interface SystemRun extends Played {
 }
 
 /** A broken promise, with what led to it. */
-export interface SystemFailure extends CaseFailure, Pick<SystemRun, 'played'> {
+export interface SystemFailure
+  extends CaseFailure,
+    Pick<SystemRun, 'played'>,
+    Pick<Violation, 'advice' | 'proofCommand'> {
   /** The index of its step: -1 before the first, and the number of steps during the final healing. */
   readonly step: number;
   /** What stands for a step that has tried many faults in turn. */
@@ -112,6 +117,8 @@ export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried
     ),
     notSelected,
     notTried,
+    usualLimits: [...(kind.notTried?.(offered) ?? []), ...notTried.filter((line) => line.includes(ONLY_ONE_NODE))],
+    isLibrary: isLibrary(offered),
     notes: offered.notes?.map(redact),
     faults: offeredBy(offered, kind.faults ?? []).map(
       (fault): ListedFault => ({

@@ -8,6 +8,7 @@ import { kinds } from '../drivers/kinds.ts';
 import type { Step } from '../scenarios/check.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { systemFixture } from './fixture.ts';
+import { harmOf } from './harms.ts';
 import type { SystemFailure, SystemRun } from './outcome.ts';
 
 /** `system:` as a kind of target. */
@@ -39,6 +40,9 @@ function describe(
   return {
     steps: steps.map((step, nth) => [named?.[nth] ?? inWords(step), answer(nth)]),
     earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
+    harm: failure && harmOf(failure.kind),
+    advice: failure?.advice,
+    proofCommand: failure?.proofCommand,
     proof: failure?.proof,
     setup: setup.filter(Boolean).join(' '),
     timeline: events

@@ -43,7 +43,7 @@ function fileOf(content: string | Buffer, name = 'h.jsonl'): string {
 }
 
 const certify = (path: string, out = tempFolder()) =>
-  tabletproof(['certify', '--target', `recording:${path}`, '--out', out]);
+  tabletproof(['certify', '--target', `recording:${path}`, '--out', out, '--verbose']);
 
 function flawedOnce(...flaws: Flaw[]): OpenSystem {
   return () => memoryCluster(...flaws.splice(0));

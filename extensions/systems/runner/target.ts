@@ -194,6 +194,14 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     return this.#prepared.scope.notTried;
   }
 
+  get usualLimits() {
+    return this.#prepared.scope.usualLimits;
+  }
+
+  get isLibrary() {
+    return this.#prepared.scope.isLibrary;
+  }
+
   get notes() {
     return this.#prepared.scope.notes;
   }

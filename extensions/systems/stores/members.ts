@@ -51,6 +51,7 @@ export const storeMembers: MemberTypes<Store> = {
   damageFile: 'function?',
   stopGracefully: 'function?',
   crashPoints: 'function?',
+  addProof: 'function?',
   crashPointsMs: 'count?',
   strictPosix: 'boolean?',
   procedures: 'object?',

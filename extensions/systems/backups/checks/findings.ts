@@ -3,7 +3,6 @@
  * so a report has one finding for each cause, which says how grave its harm is and how it is usually repaired.
  */
 
-import { clip } from '../../../../reports/text.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import { observed } from '../observations.ts';
 import { Repository } from './repository.ts';
@@ -70,9 +69,6 @@ const telling = ['power', 'empty', 'overlap', 'changing', 'short-pages', 'late-r
 /** The kinds of violation that a listing shows about the backups themselves. The kind of any other stands for its cause. */
 const OF_BACKUPS = /^(snapshot lost|listed snapshot|success without)/;
 
-/** Reports cut a long message off, and the advice at its end must stay. */
-const LONGEST_SEEN = 300;
-
 /** Turns violations into findings. */
 export class Findings implements View {
   readonly #runs: Runs;
@@ -103,12 +99,10 @@ export class Findings implements View {
     const lines = [...(blamed ? [blamed.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
     const advice = this.#advice(violation, cause);
     const steps = this.#stepsFor(cause);
-    const seen =
-      cause === 'incomplete' || advice === undefined ? violation.message : clip(violation.message, LONGEST_SEEN);
-    const told = [blamed?.text, seen, this.#runs.pauses].filter(Boolean).join('; ');
+    const told = [blamed?.text, violation.message, this.#runs.pauses].filter(Boolean).join('; ');
     const message = advice === undefined ? told : `${told} (${advice})`;
     if (point) context.cell({ ...point, outcome: 'fails', detail: `${violation.property}: ${message}` });
-    const plain = { ...violation, message, lines, precedence: this.#runs.precedence, ...(steps && { steps }) };
+    const plain = { ...violation, message, advice, lines, precedence: this.#runs.precedence, ...(steps && { steps }) };
     // Causes are told from what a restore gives, which the kit knows only where it owns the source.
     context.fail(context.header.methods.includes('renewSource') ? this.#withCause(plain, cause) : plain);
   }

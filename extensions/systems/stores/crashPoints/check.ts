@@ -5,8 +5,11 @@
  */
 
 import { amount, figure } from '../../../../reports/cases/figures.ts';
+import { shellWord } from '../../../../reports/shellWord.ts';
 import type { CheckContext, Checker, Violation } from '../../history/checker.ts';
 import type { Check } from '../../scenarios/check.ts';
+import { mayLose } from '../driver/budget.ts';
+import { isLibrary } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import { someOf } from '../state/dataset.ts';
 import {
@@ -19,6 +22,7 @@ import {
   type Searched,
   type Trial,
 } from './observations.ts';
+import { addToRow } from './rows.ts';
 import { titleOf } from './searches.ts';
 import { type CrashPointsStep, FAULT } from './step.ts';
 
@@ -51,7 +55,19 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
   return `${node ?? 'the store'} answers no read${detail}`;
 }
 
-function violationOf(trial: Trial, property: string, kind: string): Violation {
+/** What a program usually has to do differently. */
+function repairOf({ outcome: { is }, hasFailedCall, rule = '' }: Trial): string {
+  if (hasFailedCall)
+    return 'treat a failed write or sync as fatal: report it, and take no further write until the files have been recovered';
+  if (is === 'refused' || is === 'silent')
+    return 'let the recovery discard what was never synced, such as the torn end of a log; or sync new data before anything refers to it';
+  if (is !== 'lost') return 'give each record a checksum, and let the recovery discard those that fail it';
+  return rule.startsWith('any file system')
+    ? 'write the data to its file before it is acknowledged, and never overwrite its only copy'
+    : 'before a write is acknowledged, sync its data, and the folder of each file that was created, linked or renamed for it';
+}
+
+function violationOf(trial: Trial, property: string, kind: string, store: Store): Violation {
   const { search, form, outcome, crash, rule, operations = [], folder, pick, isStrict } = trial;
   const step: CrashPointsStep = {
     do: FAULT,
@@ -61,18 +77,23 @@ function violationOf(trial: Trial, property: string, kind: string): Violation {
     ...(pick !== undefined && { pick }),
     ...(isStrict && { strictPosix: true }),
   };
+  const script = isLibrary(store) ? 'reproduce.sh' : 'start.sh';
+  const proofCommand = folder === undefined ? undefined : `sh ${shellWord(`${folder}/${script}`)}`;
+  const purpose = isLibrary(store) ? 'to read this state' : 'to start the servers on this state';
   const message = [
     `${crash}: ${consequenceOf(outcome)}${isNote(trial) ? ' (nothing was acknowledged yet, so this breaks no promise)' : ''}`,
     `allowed by ${rule}`,
     ...operations.map((line) => `  ${line}`),
     ...(property === 'DK-3' ? ["if the design leaves such a file to an operator, add 'DK-3' to notPromised"] : []),
-    ...(folder === undefined ? [] : [`to start the servers on this state without the kit: sh ${folder}/start.sh`]),
+    ...(proofCommand === undefined ? [] : [`${purpose} without the kit: ${proofCommand}`]),
   ];
   return {
     property,
     ...(isNote(trial) && { isNote: true }),
     kind: search === 'first-start' ? `${kind} after a crash in its first start` : kind,
     message: message.join('\n'),
+    advice: `in the code of the ${isLibrary(store) ? 'library' : 'server'}, ${repairOf(trial)}`,
+    ...(proofCommand !== undefined && { proofCommand }),
     // A flaw that shows without a failed call is not blamed on one.
     precedence: failsCalls(search) ? 1 : 0,
     steps: [step],
@@ -98,16 +119,20 @@ class Trials {
   /** They wait for the end of the search, which a finding would cut short. */
   readonly #notes: Violation[] = [];
 
-  constructor(private readonly context: CheckContext) {}
+  constructor(
+    private readonly context: CheckContext,
+    private readonly store: Store,
+  ) {}
 
   take(trial: Trial, line: number): void {
     const { context } = this;
     this.#first ??= line;
+    addToRow(context, trial, line, mayLose(this.store.budget));
     context.checked(trial.hasFailedCall ? 'DK-4' : 'DK-1');
     context.checked(trial.hasLostPage ? 'DK-3' : 'DK-2');
     const property = propertyOf(trial);
     if (property === undefined || trial.outcome.is === 'kept') return;
-    const violation = { ...violationOf(trial, property, kinds[trial.outcome.is]), lines: [line] };
+    const violation = { ...violationOf(trial, property, kinds[trial.outcome.is], this.store), lines: [line] };
     if (!context.isChecked(property)) this.#excused.set(property, (this.#excused.get(property) ?? 0) + 1);
     else if (violation.isNote) this.#notes.push(violation);
     // The user may waive this one, so the search goes on for what is worse.
@@ -133,18 +158,20 @@ class Trials {
   }
 }
 
-const checker: Checker = (context) => {
-  let trials = new Trials(context);
-  return (event, line) => {
-    if (event.type === 'step') trials = new Trials(context);
-    const trial = observed.trial.in(event);
-    const searched = observed.searched.in(event);
-    const unseen = observed.unseen.in(event);
-    if (trial) trials.take(trial, line);
-    if (searched) trials.sumUp(searched, line);
-    if (unseen) context.state(`nothing is claimed about ${titleOf(unseen.search)}: ${unseen.reason}`);
+const checkerFor =
+  (store: Store): Checker =>
+  (context) => {
+    let trials = new Trials(context, store);
+    return (event, line) => {
+      if (event.type === 'step') trials = new Trials(context, store);
+      const trial = observed.trial.in(event);
+      const searched = observed.searched.in(event);
+      const unseen = observed.unseen.in(event);
+      if (trial) trials.take(trial, line);
+      if (searched) trials.sumUp(searched, line);
+      if (unseen) context.state(`nothing is claimed about ${titleOf(unseen.search)}: ${unseen.reason}`);
+    };
   };
-};
 
 const subjects = ['quorum', 'clones'] as const;
 
@@ -157,7 +184,7 @@ export const crashStates: Check<Store, never> = {
     { id: 'DK-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
     { id: 'DK-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
   ],
-  checker: () => checker,
+  checker: checkerFor,
   exemption({ notPromised }, id) {
     const reason = id === 'DK-1' || id === 'DK-4' ? notPromised?.['DU-1'] : undefined;
     return reason === undefined ? undefined : { status: 'not promised', reason };

@@ -17,6 +17,7 @@ import { formOfText } from '../../../../model/util/sampling.ts';
 import { statesFolder } from '../../../../reports/cases/histories.ts';
 import type { Built, StateChoice } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
+import type { FailedState } from '../driver/library.ts';
 import { Data } from '../state/data.ts';
 import { someOf } from '../state/dataset.ts';
 import { mayNeedOperator } from './design.ts';
@@ -236,18 +237,37 @@ export class Judge {
     };
   }
 
+  #failureOf({
+    built,
+    acknowledged,
+    outcome,
+    hasFailedCall,
+  }: Tried): Omit<FailedState, 'crash' | 'rule' | 'operations'> {
+    const { is, items = [] } = outcome;
+    return {
+      search: this.options.search,
+      isPowerLoss: built.isPowerLoss,
+      failedCall: hasFailedCall ? this.recorded.failures[0] : undefined,
+      symptom: is === 'lost' ? is : is === 'garbled' || is === 'invented' ? 'garbled' : 'unreadable',
+      written: [...new Set([...acknowledged, ...(is === 'garbled' ? items : [])])],
+      invented: is === 'invented' ? items : [],
+    };
+  }
+
   /** Keeps the state of a violation in the report, and says where. The report may be replaced meanwhile, so the state is made beside it. */
   async #keep(tried: Tried): Promise<string | undefined> {
     const { servers } = this.stage;
     const { reportFolder } = servers.run;
     const property = this.#brokenBy(tried);
     if (reportFolder === undefined || property === undefined) return undefined;
-    const { crash, rule } = await this.#explain(tried);
+    const explanation = await this.#explain(tried);
+    const { crash, rule } = explanation;
     const scratch = scratchBeside(reportFolder);
     const folder = join(reportFolder, statesFolder, `${property}-${new Date().toISOString().replace(/[-:]/g, '')}`);
     try {
       await servers.ask('build', tried.choice);
       await servers.ask('keep', join(scratch, 'state'), [crash, rule], tried.acknowledged, tried.built.absent);
+      await servers.driver.addProof?.(join(scratch, 'state'), { ...explanation, ...this.#failureOf(tried) });
       makeFolders(dirname(folder));
       renameSync(join(scratch, 'state'), folder);
       return folder;

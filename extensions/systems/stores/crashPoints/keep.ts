@@ -77,17 +77,14 @@ function scriptOf(servers: readonly KeptServer[], finding: readonly string[]): s
   ].join('\n');
 }
 
-/** A driver may have written a password into a configuration file. */
-function hideSecrets(folder: string, image: Image): void {
-  for (const path of pathsIn(image).keys()) {
-    const file = join(folder, path);
-    const stats = lstatSync(file);
-    const bytes = stats.isFile() && stats.size <= LONGEST_CONFIGURATION ? readFileSync(file) : undefined;
-    if (bytes === undefined || !isUtf8(bytes) || redact(bytes.toString()) === bytes.toString()) continue;
-    chmodSync(file, stats.mode | 0o200);
-    writeFileSync(file, withoutSecrets(bytes.toString()));
-    chmodSync(file, stats.mode);
-  }
+/** A driver may have written a password into a configuration file, and a user into a script. */
+export function hideSecretsIn(file: string): void {
+  const stats = lstatSync(file);
+  const bytes = stats.isFile() && stats.size <= LONGEST_CONFIGURATION ? readFileSync(file) : undefined;
+  if (bytes === undefined || !isUtf8(bytes) || redact(bytes.toString()) === bytes.toString()) return;
+  chmodSync(file, stats.mode | 0o200);
+  writeFileSync(file, withoutSecrets(bytes.toString()));
+  chmodSync(file, stats.mode);
 }
 
 /** Writes a folder for each server, `start.sh` and `acknowledged.txt`. */
@@ -101,7 +98,7 @@ export function keepState(
     const folder = join(destination, name);
     makeFolders(folder);
     new Folder(folder).write(image);
-    hideSecrets(folder, image);
+    for (const path of pathsIn(image).keys()) hideSecretsIn(join(folder, path));
   }
   writeFileSync(join(destination, 'start.sh'), scriptOf(servers, finding), { mode: 0o755 });
   writeFileSync(join(destination, 'acknowledged.txt'), acknowledged.map((id) => `${id}\n`).join(''));

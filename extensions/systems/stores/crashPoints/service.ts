@@ -256,7 +256,7 @@ class CrashPointService implements CrashPointCalls {
       running.find(hasFailure) ?? [focus, ...running].find((nth) => running.includes(nth) && hasLoss(nth)) ?? focus;
     const model = disks[told]?.model;
     if (model === undefined) throw new RangeError('nothing was recorded');
-    const { text, rule, operations } = explain(model, crashes[told] ?? NO_CRASH);
+    const { text, rule, operations } = explain(model, crashes[told] ?? NO_CRASH, ending.acknowledged);
     const fate = others === 'killed' ? 'were killed' : 'lost power';
     const aftermath = withoutLeader ? `, and ${ending.leader} stayed down` : '';
     const beside = this.nodes.length > 1 ? ` (the other nodes ${fate} at that instant${aftermath})` : '';

@@ -7,6 +7,7 @@ import type { Link } from '../../history/events.ts';
 import type { SystemDriver } from '../../scenarios/driver.ts';
 import type { Budget } from './budget.ts';
 import type { CallCrashPoints } from './crashPoints.ts';
+import type { LibraryMembers } from './library.ts';
 import type { Operator } from './procedures.ts';
 import type { Restarts } from './restarts.ts';
 
@@ -35,7 +36,7 @@ export interface MachineFaults {
 }
 
 /** A cluster that stores a set of ids. It is checked for lost, stale and invented data, and for serving again after faults. */
-export interface Store extends SystemDriver, MachineFaults, Operator {
+export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMembers {
   /** The nodes with which it is opened. */
   readonly nodes: readonly string[];
   /** Adds an id. It is called while other writes are under way, and never twice with one id. */

@@ -51,7 +51,7 @@ function goals(driver: Store): readonly StoreGoal[] {
 /** Nodes die at one instant, and what they have not synced is gone. */
 export const power: Fault = {
   name,
-  title: 'power loss, which alone shows a missing fsync',
+  title: 'power loss on real disks',
   state: 'down after a power loss',
   incident: 'lost power',
   reach: 'all',

@@ -1,0 +1,82 @@
+/** The folder of a library's finding, used as its maintainer would. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { tabletproof } from '../../../../cli/testing/judging.ts';
+import { straceObstacle } from '../../../host/fileSystem/index.ts';
+import { namedFiles } from './namedFiles.ts';
+
+const PROGRAM = `cd "$DATA"
+[ "$1" = write ] || { set -- w*; [ ! -e "$1" ] || cat "$@"; exit; }
+while read -r id value; do echo "$id $value" >.new && sync .new && mv .new $id && $LAST_STEP && echo $id; done`;
+
+const STORE =
+  'write: sh store.sh write\nread: sh store.sh read\nvalueBytes: 20\nsettleSeconds: 4\nenv: { LAST_STEP: "true" }';
+
+function run(script: string) {
+  const { status, stdout, stderr } = spawnSync('sh', [script], { cwd: '/', encoding: 'utf8' });
+  return { status, text: stdout + stderr };
+}
+
+const hasDisks = process.getuid?.() === 0 && spawnSync('sh', ['-c', 'command -v xfs_io && losetup -f']).status === 0;
+
+describe.skipIf(await straceObstacle())('a library that does not sync its folder', () => {
+  const home = tempFolder();
+  const sent = join(tempFolder(), 'sent');
+  const reproduce = () => run(join(sent, 'reproduce.sh'));
+  let screen = '';
+
+  beforeAll(async () => {
+    writeFileSync(join(home, 'store.sh'), PROGRAM);
+    writeFileSync(join(home, 'store.yaml'), STORE);
+    writeFileSync(join(home, 'private.txt'), 'not for the maintainer');
+    const selection = ['--scenario', 'crash points: writes', '--bail', '--shrink', '0'];
+    const words = ['certify', '--target', `system:${join(home, 'store.yaml')}`, '--out', join(home, 'out')];
+    screen = (await tabletproof([...words, ...selection])).out;
+    renameSync(/sh (\S+)\/reproduce\.sh/.exec(screen)?.[1] ?? '', sent);
+    rmSync(home, { recursive: true });
+  }, 300_000);
+
+  test('has its loss in the table, and its acknowledgements in the trace', () => {
+    expect(screen).toMatch(/^a crash hit a file operation.* {2}\d+ /m);
+    expect(readFileSync(join(sent, 'trace.txt'), 'utf8')).toMatch(/-- acknowledged: .*w\d+ --/);
+  });
+
+  test('is shown to lose ids by a folder that has only the named files', () => {
+    expect(readdirSync(join(sent, 'program'))).toEqual(['store.sh']);
+    expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^lost: \d+ of \d+ .* missing: w\d+/) });
+  });
+
+  test.runIf(hasDisks)('loses them on a real disk too', () => {
+    expect(run(join(sent, 'real-disk.sh'))).toEqual({
+      status: 1,
+      text: expect.stringMatching(/On a real ext4 disk.*the power was cut.*lost: /s),
+    });
+  });
+
+  test('is not accused once the state is whole, but is of a wrong value', () => {
+    const lines = readFileSync(join(sent, 'written.txt'), 'utf8').trim().split('\n');
+    for (const line of lines) writeFileSync(join(sent, 'store', line.replace(/ .*/, '')), `${line}\n`);
+    expect(reproduce().status).toBe(0);
+    writeFileSync(join(sent, 'store', 'w1'), 'w1 other\n');
+    expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^garbled: 1 .*: w1\n/) });
+  });
+
+  test('is not accused where its program is missing', () => {
+    rmSync(join(sent, 'program', 'store.sh'));
+    expect(reproduce()).toEqual({ status: 2, text: expect.stringContaining('do not work here') });
+  });
+});
+
+test('only files within the folder that a command names are sent', () => {
+  const above = tempFolder();
+  const folder = join(above, 'own');
+  mkdirSync(join(folder, 'jars'), { recursive: true });
+  for (const name of ['../outside', 'Sql.class', 'Sql$1.class', 'Sql.java', 'jars/a.jar', 'jars/.key', '.env', 'store'])
+    writeFileSync(join(folder, name), '');
+  symlinkSync(above, join(folder, 'link'));
+  const commands = ["java -cp '.:jars/*' Sql 'select *'", './store ../outside link link/outside "$DATA"/*'];
+  expect(namedFiles(commands, folder).toSorted()).toEqual(['Sql$1.class', 'Sql.class', 'jars/a.jar', 'store']);
+});

@@ -1,0 +1,132 @@
+/**
+ * Turns the kept state of a library's finding into a folder for its maintainer, which works without the kit.
+ * `reproduce.sh` reads that state, and `real-disk.sh` has the library itself reach the failure on a real file system.
+ */
+
+import { constants, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { makeFolders } from '../../../../adapters/folders.ts';
+import { shellWord } from '../../../../reports/shellWord.ts';
+import { redact } from '../../../host/processes/secrets.ts';
+import { runsForEachId } from '../../clients/commands.ts';
+import { hideSecretsIn } from '../../stores/crashPoints/keep.ts';
+import type { FailedState } from '../../stores/driver/library.ts';
+import { valueFor } from '../../stores/workloads/values.ts';
+import type { StoreFile } from '../file.ts';
+import { namedFiles } from './namedFiles.ts';
+
+/** A store file, and where it has run. */
+export interface Library {
+  readonly file: StoreFile;
+  /** That of the store file. */
+  readonly folder: string;
+  /** The value of `$DATA`. */
+  readonly data: string;
+  readonly settleMs: number;
+}
+
+/** A read of the scripts may take so many times as long as one of the kit, since they may meet a slower machine. */
+const PATIENCE = 4;
+
+const REPRODUCE = [
+  'usage: sh reproduce.sh [FOLDER]',
+  'This runs the command that reads on a copy of store/, and compares its output with acknowledged.txt.',
+];
+
+const REAL_DISK = [
+  'usage, as root: sh real-disk.sh [FOLDER]',
+  'This uses no prepared files. It runs the program on a loop disk, brings the fault about at one call after the other, and reads.',
+];
+
+const BOTH = [
+  'It ends with 1 if the failure shows, with 0 if it does not, and with 2 if the commands do not work here.',
+  'The commands run in program/, or in FOLDER if that is given. The library itself must be installed for them.',
+];
+
+/** The mounts of the script stay in a namespace of its own. */
+const AS_ROOT = `[ "$(id -u)" = 0 ] || { echo 'This needs root, since it mounts a loop disk.' >&2; exit 2; }
+[ -n "$IS_UNSHARED" ] || IS_UNSHARED=yes exec unshare --mount sh "$0" "$@"`;
+
+const partOfScript = (name: string): string => readFileSync(new URL(`./${name}`, import.meta.url), 'utf8');
+const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
+function assignments(variables: Readonly<Record<string, unknown>>, before = ''): readonly string[] {
+  return Object.entries(variables).map(([name, value]) => `${before}${name}=${shellWord(redact(String(value)))}`);
+}
+
+function commonSettings({ file, folder, data, settleMs }: Library): readonly string[] {
+  const variables = Object.entries(file.env ?? {}).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
+  return [
+    ...assignments({
+      setup_command: file.setup ?? '',
+      write_command: file.write,
+      read_command: file.read,
+      compact_command: file.compact ?? '',
+      runs_for_each_id: runsForEachId(file) ? 'yes' : 'no',
+      value_bytes: file.valueBytes ?? 0,
+      limit_seconds: Math.ceil((PATIENCE * settleMs) / 1000),
+      first_folder: folder,
+      first_data: data,
+      tracer: '',
+    }),
+    ...assignments(Object.fromEntries(variables), 'export '),
+  ];
+}
+
+function writeScript(path: string, comment: readonly string[], parts: readonly string[]): void {
+  const lines = comment.flatMap((text) => redact(text).split(/[\r\n]+/)).map((line) => `# ${line}`.trimEnd());
+  writeFileSync(path, ['#!/bin/sh', ...lines, '', ...parts].join('\n'), { mode: 0o755 });
+}
+
+/** Undefined where the script has no means: it makes only ext4 and XFS, and fails calls only while ids are written. */
+function realDiskSettings({
+  rule,
+  failedCall,
+  isPowerLoss,
+  search,
+  symptom,
+}: FailedState): readonly string[] | undefined {
+  const fileSystem = /^(any|ext4)/.test(rule) ? 'ext4' : rule.startsWith('XFS') ? 'xfs' : undefined;
+  const ofCall = failedCall?.includes('sync(') ? 'failed-sync' : 'full-disk';
+  if (fileSystem === undefined || (failedCall !== undefined && search === 'failed-compaction')) return undefined;
+  return assignments({
+    file_system: failedCall === undefined ? fileSystem : 'ext4',
+    way: failedCall === undefined ? (isPowerLoss ? 'power-loss' : 'kill') : ofCall,
+    moment: search,
+    symptom,
+  });
+}
+
+function copyProgram(destination: string, { file, folder }: Library): void {
+  const commands = [file.setup, file.write, file.read, file.compact, ...Object.values(file.env ?? {})];
+  makeFolders(destination);
+  for (const path of namedFiles(
+    commands.map((command) => String(command ?? '')),
+    folder,
+  )) {
+    const copy = join(destination, path);
+    makeFolders(dirname(copy));
+    copyFileSync(join(folder, path), copy, constants.COPYFILE_FICLONE);
+    hideSecretsIn(copy);
+  }
+}
+
+/** Adds the scripts, the files that the commands name, and the trace to a folder that `keepState` has written. */
+export function addProof(destination: string, library: Library, state: FailedState): void {
+  const { valueBytes } = library.file;
+  const at = (name: string): string => join(destination, name);
+  const finding = [state.crash, `allowed by ${state.rule}`, ''];
+  const common = [...commonSettings(library), '', partOfScript('common.sh')];
+  const ofRealDisk = realDiskSettings(state);
+  // A library has no server that this script could start.
+  rmSync(at('start.sh'));
+  copyProgram(at('program'), library);
+  const written = valueBytes === undefined ? [] : state.written.map((id) => `${id} ${valueFor(id, { valueBytes })}`);
+  writeFileSync(at('written.txt'), linesOf(written));
+  writeFileSync(at('invented.txt'), linesOf(state.invented));
+  writeFileSync(at('trace.txt'), redact(linesOf([...finding, ...state.operations])));
+  writeScript(at('reproduce.sh'), [...finding, ...REPRODUCE, ...BOTH], [...common, partOfScript('reproduce.sh')]);
+  if (ofRealDisk === undefined) return;
+  const parts = [AS_ROOT, ...ofRealDisk, ...common, partOfScript('realDisk.sh')];
+  writeScript(at('real-disk.sh'), [...finding, ...REAL_DISK, ...BOTH], parts);
+}

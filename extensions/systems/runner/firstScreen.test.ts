@@ -1,0 +1,103 @@
+/** The first screen of a report, in a terminal and on the page. */
+import { expect, test } from 'vitest';
+import type { Cost, Incident } from '../../../engine/search/index.ts';
+import { foldedRows, WRITES_LOST } from '../../../reports/cases/incidents.ts';
+import { casePage } from '../../../reports/cases/page.ts';
+import { type CaseRecord, caseRecord } from '../../../reports/cases/record.ts';
+import { caseReport } from '../../../reports/cases/report.ts';
+import { terminalText } from '../../../reports/cases/terminal.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
+import { memoryCluster } from '../testing/memoryCluster.ts';
+import { forgetting } from '../testing/singleNode.ts';
+import { type SystemOptions, searchSystem } from './checkSystem.ts';
+import { reporting } from './reporting.ts';
+
+async function recordOf(open: OpenSystem, options: SystemOptions): Promise<CaseRecord> {
+  const { target, result, seed } = await inFakeTime(() => searchSystem(open, { runs: 0, ...options }));
+  return caseRecord(reporting, target, result, { target: 'system:a.ts', seed });
+}
+
+const reportOf = (record: CaseRecord) => caseReport(reporting, record, { out: 'out', complete: true });
+const screenOf = (record: CaseRecord, verbose = false) => terminalText(reportOf(record), { columns: 80, verbose });
+
+const lossy = await recordOf(() => forgetting(() => true), { properties: ['DU-1'], bail: true });
+
+function withRows(record: CaseRecord, incidents: readonly Incident[]): CaseRecord {
+  const { totals } = record.result;
+  return { ...record, result: { ...record.result, ...(totals && { totals: { ...totals, incidents } }) } };
+}
+
+const evidence = { situation: '', file: 'histories/1.jsonl', lines: [1] };
+
+function row(happened: string, lost: number, ms: number, isBack = true): Incident {
+  const costs: readonly Cost[] = [
+    { column: WRITES_LOST, text: `${lost || 'none'}`, harm: lost, writes: { atLeast: lost, atMost: lost }, evidence },
+    { column: 'back', text: `${ms} ms`, harm: ms, ms: { atLeast: ms, ...(isBack && { atMost: ms }) }, evidence },
+  ];
+  return { happened, times: 1, costs };
+}
+
+/** The words of a page that no closed `details` hides. */
+function openWordsOf(page: string): readonly string[] {
+  const body = page.replace(/<(style|script)\b.*?<\/\1>/gs, '');
+  const hidden: boolean[] = [];
+  return body.split(/(<[^>]*>)/).flatMap((part) => {
+    if (part.startsWith('<details')) hidden.push(false);
+    if (part === '</summary>') hidden.splice(-1, 1, true);
+    if (part === '</details>') hidden.pop();
+    return part.startsWith('<') || hidden.includes(true) ? [] : (part.match(/\S+/g) ?? []);
+  });
+}
+
+test('a green verdict fits on one screen, and the rest is folded', { tags: 'long' }, async () => {
+  const record = await recordOf(() => memoryCluster('fixed leader'), {});
+  const lines = screenOf(record).split('\n');
+  expect(lines[0]).toMatch(/^Conforms/);
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
+  expect(screenOf(record, true)).toContain('What the histories show');
+  const page = casePage(reportOf(record));
+  expect(page).toContain('What the histories show');
+  expect(openWordsOf(page).length).toBeLessThan(1000);
+});
+
+test('only rows with the same harmless result fold, and show their worst case', () => {
+  const harmless = [row('a', 0, 20), row('b', 0, 900), row('c', 0, 40_000)];
+  const harmful = [row('d', 3, 20), row('e', 3, 20), row('f', 0, 50, false), row('g', 0, 50, false)];
+  expect(foldedRows(withRows(lossy, [...harmless, ...harmful])).map(({ cells }) => cells.join(' | '))).toEqual([
+    'd | 3 | 20 ms',
+    'e | 3 | 20 ms',
+    'c | none | 40000 ms',
+    'b, and 1 more like it | none | 900 ms',
+    'f | none | 50 ms',
+    'g | none | 50 ms',
+  ]);
+});
+
+test('the count of lost writes is that of the table', () => {
+  expect(reportOf(withRows(lossy, [row('a', 555, 1), row('b', 11, 1)])).totals?.lost).toBe(566);
+});
+
+test('a loss that no row has measured gets a row', () => {
+  const record = withRows(lossy, [row('a', 0, 1)]);
+  const lost = lossy.result.findings[0]?.scenario.proof?.lost?.length;
+  expect(lost).toBeGreaterThan(0);
+  expect(foldedRows(record)[0]?.cells[1]).toBe(`${lost}`);
+});
+
+test('a violation begins with its harm, and its repair is listed once and whole', () => {
+  const advice = `${'sync it, '.repeat(100)}at last`;
+  const findings = lossy.result.findings.map((each) => ({
+    ...each,
+    failure: { ...each.failure, message: `it is gone (${advice})` },
+    scenario: { ...each.scenario, advice },
+  }));
+  const screen = screenOf({ ...lossy, result: { ...lossy.result, findings } }).replace(/\s+/g, ' ');
+  expect(screen).toMatch(/^Violation: acknowledged writes are lost \(DU-1 on system:a.ts\)/);
+  expect(screen.split(advice)).toEqual([expect.stringMatching(/What to change Untried: $/), expect.any(String)]);
+});
+
+test('a library has neither nodes nor a cluster', () => {
+  expect(screenOf(lossy)).toMatch(/\bnodes?\b/);
+  expect(screenOf({ ...lossy, isLibrary: true })).not.toMatch(/\b(nodes?|server|cluster)\b/);
+});

@@ -1,0 +1,54 @@
+/** Chooses what the first screen says below its table, alike in a terminal and on the page: what is wrong, and what was left out. */
+import { join } from 'node:path';
+import { shellWord } from '../shellWord.ts';
+import { capitalized } from '../text.ts';
+import { gapsIn } from './figures.ts';
+import { harmOf } from './headline.ts';
+import { inOwnWords } from './ownWords.ts';
+import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
+
+/** A finding in a few lines. */
+export interface BriefFinding {
+  /** Absent for the only finding, if the headline has said the same. */
+  readonly title: string | undefined;
+  readonly seen: string;
+}
+
+function circumstancesOf({ record }: CaseReport, { source, scenario }: ReportedFinding): string {
+  // The message of a crash state or of a backup job begins with its fault.
+  if (scenario.advice !== undefined || scenario.steps.length === 0) return '';
+  const steps = scenario.steps.map(([action]) => action).join('; ');
+  return inOwnWords(record, source === undefined ? `After the steps "${steps}": ` : `In the scenario "${source}": `);
+}
+
+/** The advice at the end of a message is left to the list of changes. */
+export function briefOf(report: CaseReport, finding: ReportedFinding): BriefFinding {
+  const { heading, status, failure, scenario } = finding;
+  const [message = ''] = failure.message.split('\n');
+  const seen = `${circumstancesOf(report, finding)}${message.replace(` (${scenario.advice})`, '')}`;
+  const isInHeadline = status === 'violation' && report.findings.length === 1 && !harmOf(finding).includes(',');
+  return { title: isInHeadline ? undefined : heading, seen };
+}
+
+/** Where the files of a run are, and how to use the one with the changes. */
+export function changesFileText({ record, out, changes }: CaseReport): string | undefined {
+  if (changes?.file === undefined) return undefined;
+  const path = join(out, changes.file);
+  return `Merge ${path} into your compose file. To check all with it: --target ${shellWord(`${record.target},${path}`)}`;
+}
+
+/** What this run has left out, without the limits that every run of its kind has. Each is one paragraph. */
+export function gapLines(report: CaseReport): readonly string[] {
+  const { record, verdict, properties, unproven } = report;
+  const { bailed } = record.result;
+  const open = verdict === 'violates' ? properties.filter(isOpen).map(({ id }) => id) : [];
+  const notTried = bailed ? ['all that comes after the first violation (see --bail)'] : gapsIn(record, record.result);
+  const paragraphs = {
+    'no verdict on': open.join(', '),
+    'not seen': verdict === 'conforms' ? unproven.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
+    'not tried': notTried.join('; '),
+  };
+  return Object.entries(paragraphs).flatMap(([label, text]) =>
+    text === '' ? [] : inOwnWords(record, `${capitalized(label)}: ${text}.`),
+  );
+}
