@@ -27,6 +27,8 @@ export function isPacked(patterns, path) {
 export function withPackedLinks(patterns, page, text) {
   return text.replace(/\[((?:[^[\]]|\[[^\]]*\])*)\]\((?!https?:)([^)#\s]+)(?:#[^)\s]*)?\)/g, (link, label, target) => {
     const path = posix.join(posix.dirname(page), target).replace(/\/$/, '');
-    return isPacked(patterns, path) ? link : `${label} (\`${path}\` in the repository)`;
+    if (isPacked(patterns, path)) return link;
+    const isPathAlready = label.startsWith('`') && path.endsWith(label.slice(1, -1));
+    return isPathAlready ? `\`${path}\`` : `${label} (\`${path}\` in the repository)`;
   });
 }

@@ -32,10 +32,11 @@ export function endingOf(id: string, judged: Findings): Ending {
     property.reason !== undefined
   )
     return { kind: 'skip', why: 'not checked: the system broke off, for which the first test fails' };
-  if (isHinderedByViolation(property, judged.result))
+  const missed = goalMissedAfterViolation(property, judged.result);
+  if (missed !== undefined)
     return {
       kind: 'skip',
-      why: `not checked, probably because another property is violated: ${plain(property.reason ?? '')}`,
+      why: `not checked: another property is violated, and no scenario came to test "${plain(missed)}"`,
     };
   switch (property.verdict) {
     case 'pass':
@@ -56,14 +57,14 @@ export function endingOf(id: string, judged: Findings): Ending {
 }
 
 /**
- * Whether a main promise has missed the goal of a fixed scenario in a run that has a violation. A bug often keeps a scenario from
- * its goal. The test of the violated property fails already, and a further failure would look like a further bug.
+ * The situation that the fixed scenarios of an undecided promise did not reach, if the run also has a violation. A bug often keeps
+ * a scenario from its goal. The test of the violated property fails already, and a further failure would look like a further bug.
  */
-function isHinderedByViolation({ id, verdict }: PropertyResult, result: CampaignResult): boolean {
-  const hasMissedGoal =
-    result.goals?.some(({ decides, reason }) => decides.includes(id) && reason !== undefined) ?? false;
+function goalMissedAfterViolation({ id, verdict }: PropertyResult, result: CampaignResult): string | undefined {
   const hasViolation = result.properties.some((each) => each.verdict === 'fail' && each.tolerated !== true);
-  return verdict === 'unknown' && hasMissedGoal && hasViolation;
+  if (verdict !== 'unknown' || !hasViolation) return undefined;
+  const missed = result.goals?.filter(({ reason, isOptional }) => reason !== undefined && isOptional !== true);
+  return missed?.find(({ decides }) => decides.includes(id))?.situation;
 }
 
 /**

@@ -15,6 +15,7 @@ test.each([
 });
 
 test.each([
+  ['[`walk.ts`](../engine/scenarios/walk.ts)', '`engine/scenarios/walk.ts`'],
   ['[the engine](../engine/README.md#terms)', 'the engine (`engine/README.md` in the repository)'],
   [
     '[habits](../fixtures/deviations/habits/README.md)',
