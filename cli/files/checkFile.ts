@@ -101,7 +101,7 @@ function noFlaws(): readonly [] {
 async function checkYaml(path: string, text: string, options: ReadOptions): Promise<CheckedFile> {
   const top = topOfYaml(text);
   if (['keep', 'backup', 'list', 'restore'].filter((key) => top.has(key)).length > 1)
-    return checkedAs((await import('../../extensions/systems/backups/job/file.ts')).jobFile, text, 'backup job');
+    return (await import('../../extensions/systems/cli/checkJob.ts')).checkJob(path, text);
   if (isStoreFile(top))
     return checkedAs((await import('../../extensions/systems/commands/file.ts')).storeFile, text, 'store');
   if (path !== '-' && !top.has('kind') && (top.has('services') || top.has('x-tabletproof')))

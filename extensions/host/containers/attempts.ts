@@ -2,8 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { codeOf } from '../../../fixtures/errors.ts';
-
-const PAUSES_MS = [100, 400, 1000, 2500];
+import { durations } from '../durations.ts';
 
 /** The HTTP status with which the engine has refused a call. */
 function statusOf(error: unknown): unknown {
@@ -25,7 +24,10 @@ function mayPass(error: unknown): boolean {
 }
 
 /** Makes a call that does no harm if the engine gets it twice. Rejects as the last attempt did. */
-export async function persistently<Result>(call: () => Promise<Result>, pausesMs = PAUSES_MS): Promise<Result> {
+export async function persistently<Result>(
+  call: () => Promise<Result>,
+  pausesMs = durations.containers.retryPausesMs,
+): Promise<Result> {
   for (const ms of pausesMs) {
     try {
       return await call();

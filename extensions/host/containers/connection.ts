@@ -51,7 +51,10 @@ export function localAddressOf({ modem }: Docker): string {
  * @throws TargetError if testcontainers is not installed, or no engine answers.
  */
 export async function openRuntime(): Promise<ContainerRuntimeClient> {
-  const { getContainerRuntimeClient } = await optionalLibrary('testcontainers@11', () => import('testcontainers'))
+  const { getContainerRuntimeClient } = await optionalLibrary(
+    'testcontainers@11',
+    async () => await import('testcontainers'),
+  )
     .load()
     .catch((error: unknown) => Promise.reject(new TargetError('unable', messageOf(error))));
   try {

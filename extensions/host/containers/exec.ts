@@ -2,10 +2,9 @@
 
 import { randomUUID } from 'node:crypto';
 import { PassThrough } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
-import { LONGEST_TAIL, lastLines, type Running } from '../processes/output.ts';
+import { endOfOutput, LONGEST_TAIL, lastLines, type Running } from '../processes/output.ts';
 import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
@@ -33,13 +32,17 @@ function optionsOf({ command, user = '', working_dir = '', environment = {} }: E
   return { Cmd: [...command], User: user, WorkingDir: working_dir, Env, AttachStdout: true, AttachStderr: true };
 }
 
-/** Waits until the command has ended. It is started only once, since it may not bear being repeated. */
+/** Waits until the command has ended, and gives the end of its output. It is started only once, since it may not bear being repeated. */
 export async function execute(
   container: Container,
   execution: Execution,
 ): Promise<{ readonly exitCode: number | null; readonly output: string }> {
   const exec = await persistently(() => container.exec(optionsOf(execution)));
-  const output = outputText(await buffer(await exec.start({})));
+  const stream = await exec.start({});
+  const printed = new PassThrough();
+  container.modem.demuxStream(stream, printed, printed);
+  const ending = finished(stream, { writable: false }).finally(() => printed.end());
+  const [output] = await Promise.all([endOfOutput(printed), ending]);
   return { exitCode: (await persistently(() => exec.inspect())).ExitCode, output };
 }
 

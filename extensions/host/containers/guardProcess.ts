@@ -7,12 +7,10 @@
 
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../durations.ts';
 import { killGroup } from './compose.ts';
 import { openRuntime } from './connection.ts';
 import { removeImages, removeLabelled } from './removal.ts';
-
-/** What the engine was asked for in the last moment may appear a little later. */
-const PAUSES_MS = [0, 1000, 3000];
 
 const [label = ''] = process.argv.slice(2);
 const left = new Set<string>();
@@ -23,7 +21,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 for (const name of left) if (Number(name) > 1) killGroup(Number(name));
 if (left.size > 0 && label !== '') {
   const docker = (await openRuntime()).container.dockerode;
-  for (const ms of PAUSES_MS) {
+  for (const ms of durations.containers.guardPausesMs) {
     await sleep(ms);
     await removeLabelled(docker, label);
     await removeImages(docker, label);

@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../durations.ts';
 import { accepting, persistently } from './attempts.ts';
 import type { Docker } from './connection.ts';
 
@@ -15,7 +16,6 @@ export const COPY_LABEL = 'tabletproof.copy';
 export const DISKS_LABEL = 'tabletproof.disks';
 
 const ROUNDS = 50;
-const PAUSE_MS = 200;
 /** It is gone, somebody else is removing it, or it is still in use. The next round will tell. */
 const unlessRaced = accepting(403, 404, 409, 500);
 
@@ -46,7 +46,7 @@ async function removeOnce(docker: Docker, label: string): Promise<boolean> {
 export async function removeLabelled(docker: Docker, label: string): Promise<void> {
   for (let round = 1; await persistently(() => removeOnce(docker, label)); round += 1) {
     if (round === ROUNDS) throw new Error(`the engine does not remove all that has the label ${label}`);
-    if (round > 2) await sleep(PAUSE_MS);
+    if (round > 2) await sleep(durations.containers.removalPauseMs);
   }
 }
 

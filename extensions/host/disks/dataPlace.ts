@@ -5,13 +5,12 @@
 
 import { closeSync, constants, openSync, readdirSync, readFileSync, readlinkSync, readSync, statSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
+import { durations } from '../durations.ts';
 import { unlessGone } from '../processes/processTree.ts';
 import { dataFiles } from './damage.ts';
 
 /** A node that lags, or holds only some shards, still has one of so many writes. */
 const RECENT_WRITES = 2000;
-/** The clock by which the kernel dates files is coarser than that of `Date.now`. */
-const CLOCK_TICK_MS = 20;
 const CHUNK = 2 ** 20;
 const zeros = Buffer.alloc(CHUNK);
 
@@ -64,7 +63,7 @@ export class RecentWrites {
    * @param open what the server had open before it was stopped.
    */
   placeOf(folder: string, open: readonly WritableFile[]): DataPlace {
-    const sinceMs = Math.min(...this.#calledMs.values()) - CLOCK_TICK_MS;
+    const sinceMs = Math.min(...this.#calledMs.values()) - durations.host.fileClockTickMs;
     const hasChanged = (path: string): boolean => unlessGone(() => [statSync(path).mtimeMs >= sinceMs])[0] === true;
     // The server's output goes to a file beside its folder.
     const elsewhere = open.map(({ path }) => path).filter((path) => !path.startsWith(folder) && hasChanged(path));

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../durations.ts';
 import { Scope } from './scope.ts';
-
-const PAUSE_MS = 200;
 
 /** Asks the nodes in turn, and gives the first answer. Rejects as the last node did. */
 export async function firstOf<Node, Answer>(
@@ -23,9 +22,9 @@ export async function firstOf<Node, Answer>(
  * Repeats a step of a driver's setup until it succeeds. It rejects as the last attempt did
  * after `timeoutMs`, or once the servers that it waits for have exited.
  */
-export async function retry<Result>(work: () => Promise<Result>, timeoutMs = 60_000): Promise<Result> {
+export async function retry<Result>(work: () => Promise<Result>, timeoutMs = durations.host.retryMs): Promise<Result> {
   const isInVain = Scope.watchServers();
-  for (const deadline = performance.now() + timeoutMs; ; await sleep(PAUSE_MS)) {
+  for (const deadline = performance.now() + timeoutMs; ; await sleep(durations.host.retryPauseMs)) {
     // The work gets one chance to start them again.
     const wasInVain = isInVain();
     try {

@@ -1,7 +1,17 @@
 /** What programs have printed, and how they have ended. */
 import type { ChildProcess } from 'node:child_process';
-import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  openSync,
+  readFileSync,
+  readSync,
+  statSync,
+  truncateSync,
+} from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
+import { durations } from '../durations.ts';
 import { redact } from './secrets.ts';
 
 /** A command that has been started. */
@@ -16,6 +26,7 @@ export interface Running {
 export const LONGEST_TAIL = 100_000;
 /** About the longest string of Node.js. */
 const LONGEST_LOG_MB = 536;
+const LONGEST_OUTPUT_MB = 500;
 
 /** The end of a log of any size. */
 export function tailOf(file: string): string {
@@ -30,11 +41,60 @@ export function tailOf(file: string): string {
   }
 }
 
-/** @throws Error if the log is too long for a string. */
-export function wholeLog(file: string): string {
-  if (!existsSync(file)) return '';
-  if (statSync(file).size <= LONGEST_LOG_MB * 1e6) return readFileSync(file, 'utf8');
-  throw new Error(`${file} has more than the ${LONGEST_LOG_MB} MB that log() can return; lower the log level`);
+/** Keeps the logs of programs from filling the disk. The programs must have opened them for appending. */
+export class Logs {
+  readonly #files = new Set<string>();
+  readonly #cut = new Set<string>();
+  #timer: NodeJS.Timeout | undefined;
+
+  /** Opens a log for a program, and watches its size from now on. */
+  open(file: string): number {
+    this.#files.add(file);
+    this.#timer ??= setInterval(() => this.#cutLongOnes(), durations.host.logPollMs).unref();
+    return openSync(file, 'a', 0o600);
+  }
+
+  /** @throws Error if the log is too long for a string, or has been. */
+  whole(file: string): string {
+    if (!this.#cut.has(file) && !isTooLong(file)) return existsSync(file) ? readFileSync(file, 'utf8') : '';
+    throw new Error(`${file} has more than the ${LONGEST_LOG_MB} MB that log() can return; lower the log level`);
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  #cutLongOnes(): void {
+    for (const file of [...this.#files].filter(isTooLong)) {
+      const tail = tailOf(file);
+      this.#cut.add(file);
+      truncateSync(file);
+      appendFileSync(file, tail);
+    }
+  }
+}
+
+const isTooLong = (file: string): boolean =>
+  (statSync(file, { throwIfNoEntry: false })?.size ?? 0) > LONGEST_LOG_MB * 1e6;
+
+/** A program has printed more than a string can hold. The message follows its name in a sentence. */
+export class EndlessOutput extends Error {}
+
+/** @throws EndlessOutput after it has closed the stream, which ends most programs. */
+export async function wholeOutput(stream: Readable, encoding: BufferEncoding = 'utf8'): Promise<string> {
+  let printed = '';
+  for await (const chunk of stream.setEncoding(encoding)) {
+    printed += chunk;
+    if (printed.length > LONGEST_OUTPUT_MB * 1e6) throw new EndlessOutput(`printed more than ${LONGEST_OUTPUT_MB} MB`);
+  }
+  return printed;
+}
+
+/** The end of an output of any length. */
+export async function endOfOutput(stream: Readable): Promise<string> {
+  let printed = '';
+  for await (const chunk of stream.setEncoding('utf8')) printed = `${printed}${chunk}`.slice(-LONGEST_TAIL);
+  return printed;
 }
 
 /** How a process has ended, to follow its name in a sentence. */

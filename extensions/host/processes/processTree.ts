@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../durations.ts';
 
 interface ProcessEntry {
   readonly id: number;
@@ -66,10 +67,14 @@ const threadStates = { ended: 'ZX', suspended: 'TtZX' };
  * Waits until all threads of these processes are in a state: a signal takes effect some time after it is sent.
  * Says whether they are, since a parent inside vfork never shows as stopped.
  */
-export async function untilAll(state: keyof typeof threadStates, ids: readonly number[], ms = 5000): Promise<boolean> {
+export async function untilAll(
+  state: keyof typeof threadStates,
+  ids: readonly number[],
+  ms = durations.host.signalMs,
+): Promise<boolean> {
   const isPending = (id: number): boolean =>
     entriesIn(`/proc/${id}/task`).some((thread) => !threadStates[state].includes(thread.state));
-  for (const endMs = performance.now() + ms; ids.some(isPending); await sleep(10))
+  for (const endMs = performance.now() + ms; ids.some(isPending); await sleep(durations.host.signalPollMs))
     if (performance.now() > endMs) return false;
   return true;
 }

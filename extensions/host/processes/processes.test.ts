@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { firstOf, Processes, ports, retry } from '../../systems/drivers/index.ts';
 import { Scope } from './scope.ts';
@@ -98,6 +98,18 @@ describe.runIf(process.platform === 'linux')('Processes', { tags: 'long' }, () =
     await vi.waitFor(() => expect(processes.crashes()).toEqual(['a ended with exit code 1: last']), patience);
     expect(await processes.logs()).toEqual([{ name: 'a', text: 'last\n' }]);
     expect(() => processes.log('a')).toThrow('lower the log level');
+  });
+
+  test('cuts a log that would fill the disk', async () => {
+    const processes = open();
+    processes.start('a', 'sh', ['-c', 'truncate -s 3G ../a.log; echo; echo last; exec sleep 600']);
+    await vi.waitFor(async () => expect(await processes.logs()).toEqual([{ name: 'a', text: 'last\n' }]), patience);
+    await vi.waitFor(() => expect(statSync(`${processes.folder('a')}.log`).size).toBeLessThan(1e6), patience);
+    expect(() => processes.log('a')).toThrow('lower the log level');
+  });
+
+  test('ends a command whose output never ends', async () => {
+    await expect(open().run('cat', ['/dev/zero'])).rejects.toThrow('cat printed more than 500 MB');
   });
 
   test('a scope tells of crashes, and closes what a driver has left open', async () => {

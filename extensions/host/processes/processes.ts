@@ -5,17 +5,16 @@
 
 import type { ChildProcess, ChildProcessByStdio, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, closeSync, existsSync, lchownSync, mkdtempSync, openSync, readdirSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, lchownSync, mkdtempSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import { makeFolders } from '../../../adapters/folders.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { Guard, locate } from './guard.ts';
 import type { Launching, Nemesis } from './host.ts';
-import { endOf, isRunning, lastLines, tailOf, wholeLog } from './output.ts';
+import { EndlessOutput, endOf, endOfOutput, isRunning, Logs, lastLines, tailOf, wholeOutput } from './output.ts';
 import { askToEnd, killDaemons, signalTogether, untilAll } from './processTree.ts';
 import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
 import { noteSecrets } from './secrets.ts';
@@ -65,6 +64,7 @@ export class Processes implements Resource {
   readonly root: string;
   readonly #host = Scope.host();
   readonly #guard: Guard;
+  readonly #logs = new Logs();
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
   readonly #servers = new Map<string, ChildProcess>();
@@ -98,7 +98,7 @@ export class Processes implements Resource {
    */
   start(node: string, program: string, args: readonly string[] = [], options: ServerOptions = {}): void {
     if (this.#servers.has(node)) throw new Error(`${node} is already running`);
-    const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
+    const log = this.#logs.open(`${this.folder(node)}.log`);
     try {
       const child = this.#spawn(node, program, args, ['ignore', log, log], options);
       this.#noteLaunch(node, child);
@@ -116,7 +116,7 @@ export class Processes implements Resource {
    * the node's log. Any exit code but 0 counts as the end of a server.
    */
   launch(node: string, program: string, args: readonly string[] = [], options: ProgramOptions = {}): PipedProcess {
-    const log = openSync(`${this.folder(node)}.log`, 'a', 0o600);
+    const log = this.#logs.open(`${this.folder(node)}.log`);
     try {
       const child = this.#spawn(node, program, args, ['pipe', 'pipe', log], options);
       if (!isPiped(child)) throw new Error(`${program} could not be started`);
@@ -133,15 +133,24 @@ export class Processes implements Resource {
   /** Runs a command, and gives its standard output. Rejects with its last lines unless the exit code is 0. */
   async run(program: string, args: readonly string[] = [], options: RunOptions = {}): Promise<string> {
     const child = this.#spawn(options.node ?? 'commands', program, args, ['ignore', 'pipe', 'pipe'], options);
-    const streams = [child.stdout, child.stderr].map((stream) => (stream === null ? '' : text(stream)));
-    const [[output = '', errors = '']] = await Promise.all([Promise.all(streams), once(child, 'exit')]);
+    const { stdout, stderr } = child;
+    const ending = Promise.all([
+      stdout ? wholeOutput(stdout) : '',
+      stderr ? endOfOutput(stderr) : '',
+      once(child, 'exit'),
+    ]);
+    const [output, errors] = await ending.catch(async (error: unknown) => {
+      if (!(error instanceof EndlessOutput)) throw error;
+      await kill([child]);
+      throw new Error(`${program} ${error.message}`);
+    });
     if (child.exitCode !== 0) throw new Error(`${program} ${endOf(child)}${lastLines(errors || output)}`);
     return output;
   }
 
   /** All that the server of a node has printed, over all its starts. */
   log(node: string): string {
-    return wholeLog(`${this.#pathOf(node)}.log`);
+    return this.#logs.whole(`${this.#pathOf(node)}.log`);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
@@ -198,6 +207,7 @@ export class Processes implements Resource {
 
   /** Kills all nodes and removes the scratch folder. */
   readonly close = (): Promise<void> => {
+    this.#logs.close();
     this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop))
       .then(() => this.#host?.release(this))
       .finally(() => this.#guard.close());

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BucketAccess, type PlainRequest, sendSigned } from '../../../adapters/objects/signedRequest.ts';
+import { durations } from '../durations.ts';
 import { retry } from './attempts.ts';
 import { ports } from './ports.ts';
 import type { Processes } from './processes.ts';
@@ -47,7 +48,14 @@ export async function startSeaweed(processes: Processes, bucket = 'backups'): Pr
   processes.start('store', 'weed', ['server', ...options, ...bound, '-s3.domainName=localhost']);
 
   const [endpoint, region] = [`http://127.0.0.1:${http.s3}`, 'us-east-1'];
-  const access: BucketAccess = { endpoint, bucket, region, style: 'path', timeoutMs: 60_000, ...keys };
+  const access: BucketAccess = {
+    endpoint,
+    bucket,
+    region,
+    style: 'path',
+    timeoutMs: durations.host.seaweedCallMs,
+    ...keys,
+  };
   started.set(endpoint, access);
   // No option moves these sockets, and a killed `weed` leaves them.
   const sockets = listeners.map((name) => `/tmp/seaweedfs-${name}-grpc-${grpc[name]}.sock`);

@@ -1,4 +1,4 @@
-const SHUN_MS = 1000;
+import { durations } from '../../host/durations.ts';
 
 /**
  * Spreads calls over nodes, as a load balancer does. Each call goes to one node, and is never repeated. The least busy
@@ -21,7 +21,7 @@ export function balancer<Node>(
     try {
       return await ask(state.node);
     } catch (error) {
-      state.shunnedUntil = performance.now() + SHUN_MS;
+      state.shunnedUntil = performance.now() + durations.clients.avoidServerMs;
       throw error;
     } finally {
       state.calls -= 1;

@@ -5,7 +5,7 @@
 
 import { between, described, flag, optional, text } from '../../../model/util/schema.ts';
 import { clip } from '../../../reports/text.ts';
-import type { Running } from '../../host/processes/output.ts';
+import { EndlessOutput, type Running, wholeOutput } from '../../host/processes/output.ts';
 import { seconds, within } from '../history/run.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { CommandError, LineWriter, quotedLine } from './lineWriter.ts';
@@ -48,7 +48,8 @@ export interface CommandCalls {
   list(): Promise<Listing>;
 }
 
-const LONGEST_OUTPUT = 500e6;
+/** Some runtimes begin their output with the byte order mark of UTF-8, here read as Latin-1. */
+const BYTE_ORDER_MARK = /^\u00ef\u00bb\u00bf/gm;
 /** A garbled line may be as long as a value, and would swell the history. */
 const LONGEST_ID = 100;
 
@@ -95,7 +96,14 @@ export class CommandClient implements CommandCalls {
   async list(): Promise<Listing> {
     this.#expectNoMistake();
     const hasValues = this.commands.valueBytes !== undefined;
-    const lines = (await this.run(this.commands.read)).split('\n').flatMap((line) => line.trim() || []);
+    const printed = await this.run(this.commands.read).catch((error: unknown) => {
+      if (error instanceof EndlessOutput && !this.#hasWorked.read) this.refuse('read', error.message);
+      throw error;
+    });
+    const lines = printed
+      .replace(BYTE_ORDER_MARK, '')
+      .split('\n')
+      .flatMap((line) => line.trim() || []);
     // Command-line clients put a tab or a bar between columns.
     const form = hasValues ? /^([wk]\d+)[ \t|]+(.+)$/ : /^(w\d+)$/;
     const stray = this.#hasWorked.read ? undefined : lines.find((line) => !form.test(line));
@@ -116,11 +124,7 @@ export class CommandClient implements CommandCalls {
   async run(command: string, variables: Readonly<Record<string, string>> = {}): Promise<string> {
     const { input, output, ended } = this.launch(command, variables);
     input.on('error', () => {}).end();
-    let printed = '';
-    for await (const chunk of output.setEncoding('latin1')) {
-      printed += chunk;
-      if (printed.length > LONGEST_OUTPUT) throw new Error(`it printed more than ${LONGEST_OUTPUT / 1e6} MB`);
-    }
+    const printed = await wholeOutput(output, 'latin1');
     const failure = await ended;
     if (failure !== undefined) throw new Error(`the command ${failure}`);
     return printed;

@@ -3,15 +3,11 @@
  * The libraries' own pools queue or repeat calls, and do not say whether a call that failed had been sent.
  */
 
+import { durations } from '../../host/durations.ts';
 import { Refusal } from './answers.ts';
 
 /** Writes that wait for a replica pile up, and must leave some of PostgreSQL's usual 100 connections to reads. */
 const MOST_BUSY = 40;
-
-/** How long a server may take to accept a connection. */
-export const CONNECT_MS = 5000;
-/** Longer than any server waits for its replicas by default, so that the kit sees what the server then answers. */
-export const USUAL_TIMEOUT_MS = 60_000;
 
 /** How the connections of one library are made and dropped. */
 export interface Connector<Connection> {
@@ -32,7 +28,7 @@ export class Connections<Connection> {
 
   constructor(
     private readonly connector: Connector<Connection>,
-    private readonly timeoutMs = USUAL_TIMEOUT_MS,
+    private readonly timeoutMs = durations.clients.callMs,
   ) {}
 
   /**

@@ -5,6 +5,7 @@
 
 import type { Etcd3, IOptions, IRangeRequest } from 'etcd3';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { firstOf, retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
@@ -27,8 +28,6 @@ const EXPIRING = 'tabletproof/expiring';
 const ROWS = 'tabletproof/rows';
 /** A comparison of revisions gives no less. */
 const LEVELS = ['serializable'];
-/** A member without a leader holds a call for seven seconds. Applications give up sooner, and try another member. */
-const USUAL_TIMEOUT_MS = 2000;
 /** A read of everything takes longer than a write. */
 const READ_FACTOR = 2.5;
 
@@ -66,7 +65,7 @@ const oneAttempt: Policy = {
 };
 
 function settingsFor(options: ClientOptions, server: string): IOptions {
-  const { user = 'root', password, timeoutMs = USUAL_TIMEOUT_MS } = options;
+  const { user = 'root', password, timeoutMs = durations.clients.etcdCallMs } = options;
   return {
     hosts: authorityOf(options, server),
     ...(password !== undefined && { auth: { username: user, password } }),

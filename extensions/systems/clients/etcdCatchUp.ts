@@ -1,11 +1,11 @@
 /** Counts the snapshots that a member of etcd has received, by its metrics, and lets the log outgrow what the members keep. */
 
 import { sumOf } from '../../../model/util/lists.ts';
+import { durations } from '../../host/durations.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import { authorityOf } from './addresses.ts';
 import { Counters, expectLeader } from './catchUp.ts';
 import type { CatchUp, ClientOptions } from './client.ts';
-import { CONNECT_MS } from './connections.ts';
 import type { FindLeader } from './routing.ts';
 
 /** At each snapshot, etcd keeps 5,000 entries. The next snapshot is awaited for as many as etcd 3.6 takes by default. */
@@ -21,7 +21,7 @@ export function etcdCatchUp(
   async function metricsOf(node: string): Promise<(name: string) => number> {
     const response = await fetch(`http://${authorityOf(options, node)}/metrics`, {
       redirect: 'error',
-      signal: AbortSignal.timeout(CONNECT_MS),
+      signal: AbortSignal.timeout(durations.clients.connectMs),
     });
     if (!response.ok) throw new Error(`${node} answers ${response.status} for its metrics`);
     const text = await response.text();
@@ -39,7 +39,9 @@ export function etcdCatchUp(
   async function compact(): Promise<void> {
     const leader = await expectLeader(findLeader);
     const addSome = () =>
-      Promise.all(Array.from({ length: ENTRIES.atOnce }, () => retry(() => addEntry(leader), CONNECT_MS)));
+      Promise.all(
+        Array.from({ length: ENTRIES.atOnce }, () => retry(() => addEntry(leader), durations.clients.connectMs)),
+      );
     const snapshots = async () => (await metricsOf(leader))('etcd_debugging_snap_save_total_duration_seconds_count');
     for (let added = 0; added < ENTRIES.kept; added += ENTRIES.atOnce) await addSome();
     const before = await snapshots();

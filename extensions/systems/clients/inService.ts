@@ -5,6 +5,7 @@
 
 import type { Flaw } from '../../../model/util/flaw.ts';
 import { optional, text } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import type { Client } from './client.ts';
 import {
   type CommandCalls,
@@ -15,9 +16,6 @@ import {
   shellCommand,
 } from './commands.ts';
 import type { Protocol } from './protocol.ts';
-
-/** How long the writer may take to acknowledge its first write. */
-const FIRST_ANSWER_MS = 30_000;
 
 /** Begins the id by which the kit finds the test's data in a node's files. Other ids are so short that any large file has them. */
 const MARK = 'w86420975';
@@ -77,7 +75,11 @@ export const commands: Protocol<Settings> = {
   async open(options, site) {
     const { service = '', write = '', read = '', leader } = options;
     const given = { ...options, write, read };
-    const calls = new CommandClient(given, (command, each) => site.launch(service, command, each), FIRST_ANSWER_MS);
+    const calls = new CommandClient(
+      given,
+      (command, each) => site.launch(service, command, each),
+      durations.commands.firstAnswerMs,
+    );
     const client: Client = {
       async prepare() {
         await calls.list();

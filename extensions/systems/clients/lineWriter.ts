@@ -3,8 +3,9 @@
  * write once that is safe. Until it has answered one, anything else that it does counts as a mistake in the command.
  */
 
-import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { clip } from '../../../reports/text.ts';
+import { durations } from '../../host/durations.ts';
 import type { Running } from '../../host/processes/output.ts';
 import { redact } from '../../host/processes/secrets.ts';
 import { DriverError, seconds } from '../history/run.ts';
@@ -19,6 +20,20 @@ export class CommandError extends DriverError {
 
 /** A line of output, as a message quotes it. */
 export const quotedLine = (line: string): string => JSON.stringify(clip(redact(line), 80));
+
+/** An answer is an id, or an id with an error. */
+const LONGEST_LINE = 1_000_000;
+
+/** Unlike `readline`, it gives an endless line in pieces, and so does not hold all of it. */
+function followLines(output: Readable, take: (line: string) => void): void {
+  let begun = '';
+  output.setEncoding('utf8').on('data', (chunk: string) => {
+    const lines = `${begun}${chunk}`.split(/[\r\n]/);
+    begun = (lines.at(-1) ?? '').length > LONGEST_LINE ? '' : (lines.pop() ?? '');
+    for (const line of lines) take(line);
+  });
+  output.on('end', () => take(begun));
+}
 
 /** One run of the command. */
 export class LineWriter {
@@ -38,7 +53,7 @@ export class LineWriter {
   ) {
     // A command that has ended tells why through `ended`.
     running.input.on('error', () => {});
-    createInterface({ input: running.output }).on('line', (line) => this.#take(line.trim()));
+    followLines(running.output, (line) => this.#take(line.trim()));
     this.ended = running.ended.then((failure) => this.#end(failure));
     if (trial) this.#timer = setTimeout(() => this.#giveUp(trial.ms), trial.ms).unref();
   }
@@ -67,7 +82,7 @@ export class LineWriter {
       this.#complain(
         `printed ${id} only after its input was closed, so it buffers its output or its input; flush after each id, as with print(id, flush=True), or raise settleSeconds if it is that slow to start`,
       );
-    else if (resolve === undefined && line !== '')
+    else if (resolve === undefined && line !== '' && !this.#hasAnswered)
       this.#complain(`printed ${quotedLine(line)} in place of the id ${expected}; send other output to standard error`);
     if (resolve === undefined) return;
     this.#waiting.delete(id);
@@ -80,7 +95,10 @@ export class LineWriter {
     if (this.#hasAnswered) return;
     this.#hasWaitedInVain = true;
     void this.close();
-    this.#timer = setTimeout(() => this.#complain(`printed no id within ${seconds(ms)}`), ms / 4).unref();
+    this.#timer = setTimeout(
+      () => this.#complain(`printed no id within ${seconds(ms)}`),
+      durations.commands.flushMs(ms),
+    ).unref();
   }
 
   #end(failure: string | undefined): void {
@@ -92,6 +110,8 @@ export class LineWriter {
   }
 
   #complain(problem: string): void {
-    if (!this.#hasAnswered) this.trial?.complain(problem);
+    if (this.#hasAnswered || this.trial === undefined) return;
+    this.trial.complain(problem);
+    for (const resolve of this.#waiting.values()) resolve(problem);
   }
 }

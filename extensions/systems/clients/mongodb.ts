@@ -5,6 +5,7 @@
 
 import type { Collection, Db, Document, Filter, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
 import { between, either, exactly, flag, type Members, oneOf, optional } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
@@ -18,7 +19,6 @@ import {
   type ReplicationClient,
   someValues,
 } from './client.ts';
-import { CONNECT_MS, USUAL_TIMEOUT_MS } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import { mongodbCatchUp } from './mongodbCatchUp.ts';
@@ -30,8 +30,6 @@ import { rowsIn, withId } from './rows.ts';
 
 const library = optionalLibrary('mongodb@6', async () => await import('mongodb'));
 
-/** How long a call waits for a server that is down, or for a free connection. */
-const WAIT_MS = 1000;
 const NOT_WRITABLE_PRIMARY = 10_107;
 const UNAUTHORIZED = 13;
 /** That of MongoDB 4.2, which has transactions and can compute with its own clock. */
@@ -178,7 +176,7 @@ export async function mongodbClient(options: MongodbOptions): Promise<Replicatio
     user = 'root',
     password,
     database = 'tabletproof',
-    timeoutMs = USUAL_TIMEOUT_MS,
+    timeoutMs = durations.clients.callMs,
   } = options;
   const connect = (server: string, maxPoolSize: number) =>
     new mongo.MongoClient(`mongodb://${authorityOf(options, server)}`, {
@@ -188,11 +186,11 @@ export async function mongodbClient(options: MongodbOptions): Promise<Replicatio
       retryWrites: false,
       retryReads: false,
       maxPoolSize,
-      serverSelectionTimeoutMS: WAIT_MS,
-      waitQueueTimeoutMS: WAIT_MS,
+      serverSelectionTimeoutMS: durations.clients.mongodbServerMs,
+      waitQueueTimeoutMS: durations.clients.mongodbServerMs,
       serverMonitoringMode: 'poll',
       heartbeatFrequencyMS: 500,
-      connectTimeoutMS: CONNECT_MS,
+      connectTimeoutMS: durations.clients.connectMs,
       socketTimeoutMS: timeoutMs,
     }).connect();
   const clients = new Map<string, Promise<MongoClient>>();

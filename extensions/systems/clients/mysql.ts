@@ -4,9 +4,10 @@
  */
 
 import type { Connection, ResultSetHeader, RowDataPacket } from 'mysql2/promise';
+import { durations } from '../../host/durations.ts';
 import { endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
-import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { Connections, type Connector } from './connections.ts';
 import { galeraCatchUp } from './galeraCatchUp.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
@@ -138,7 +139,7 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
       const place = isSocket ? { socketPath: address } : endpointOf(options, server);
       // Filters such as binlog_do_db drop a CREATE TABLE unless its database is the current one.
       const login = { user, password, ...(database !== undefined && { database }) };
-      const connection = await createConnection({ ...place, ...login, connectTimeout: CONNECT_MS });
+      const connection = await createConnection({ ...place, ...login, connectTimeout: durations.clients.connectMs });
       return committingEach(connection.on('error', onLost).on('end', onLost));
     },
     drop: (connection) => connection.destroy(),

@@ -4,10 +4,11 @@
  */
 
 import type { Client as Connection, QueryResult } from 'pg';
+import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
-import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { Connections, type Connector } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import { postgresCatchUp } from './postgresCatchUp.ts';
@@ -93,7 +94,7 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
       const connection = new pg.Client({
         ...placeOf(options, server),
         ...login,
-        connectionTimeoutMillis: CONNECT_MS,
+        connectionTimeoutMillis: durations.clients.connectMs,
       });
       await connection.on('error', onLost).on('end', onLost).connect();
       return connection;

@@ -6,6 +6,7 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { between, listOf, type Members, optional, text } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { firstOf, retry } from '../../host/processes/attempts.ts';
 import { secret } from '../../host/processes/secrets.ts';
@@ -13,7 +14,7 @@ import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
 import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
-import { CONNECT_MS, Connections, type Connector } from './connections.ts';
+import { Connections, type Connector } from './connections.ts';
 import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
@@ -33,7 +34,6 @@ const VALUE = 'tabletproof:value:';
 const EXPIRING = 'tabletproof:expiring:';
 /** `WATCH` and `EXEC` give no less. */
 const LEVELS = ['serializable'];
-const WAIT_MS = 1000;
 
 /** The errors by which a server rejects a command before it runs. */
 const REFUSAL = /^(READONLY|NOREPLICAS|MISCONF|LOADING|MASTERDOWN|OOM|BUSY|NOAUTH|NOPERM|MOVED|CLUSTERDOWN|EXECABORT) /;
@@ -77,7 +77,7 @@ export async function connectorFor(options: RedisOptions): Promise<Connector<Red
         // By default ioredis connects again, and sends the unanswered commands a second time.
         retryStrategy: () => null,
         enableOfflineQueue: false,
-        connectTimeout: CONNECT_MS,
+        connectTimeout: durations.clients.connectMs,
         disconnectTimeout: 0,
       });
       // The rejection of `connect` only says that the connection is closed.
@@ -168,7 +168,7 @@ function operationsOn(
   // WAIT covers the earlier writes of its own connection.
   async function send(connection: Redis, command: (connection: Redis) => Promise<unknown>): Promise<Answer> {
     await command(connection).catch(refusingIf(isRedisRefusal));
-    return wait === 0 || (await connection.wait(wait, WAIT_MS)) >= wait ? 'ok' : 'unknown';
+    return wait === 0 || (await connection.wait(wait, durations.clients.redisWaitMs)) >= wait ? 'ok' : 'unknown';
   }
   const change = (command: (connection: Redis) => Promise<unknown>) =>
     answerTo(routes.write((server) => forWrites.use(server, (connection) => send(connection, command))));

@@ -7,6 +7,7 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { grouped } from '../../../model/util/lists.ts';
+import { durations } from '../../host/durations.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { answerTo, Refusal } from './answers.ts';
@@ -24,8 +25,6 @@ const BAND = 64;
 /** So many hash tags are all but certain to have one among the first few slots of each band. */
 const CANDIDATES = 16_384;
 const MOST_REDIRECTIONS = 5;
-const USUAL_TIMEOUT_MS = 5000;
-const WAIT_MS = 1000;
 
 /** Where the nodes are, and what the application waits for. */
 export interface RedisClusterOptions extends ClientOptions {
@@ -81,7 +80,8 @@ class Router {
     const exchange = async (connection: Redis) => {
       const results = ((await connection.pipeline(all).exec()) ?? []).filter((_, nth) => all[nth]?.[0] !== 'asking');
       const mustWait = wait > 0 && results.every(([error]) => !error);
-      if (mustWait && (await connection.wait(wait, WAIT_MS)) < wait) throw new Error('too few replicas have answered');
+      if (mustWait && (await connection.wait(wait, durations.clients.redisWaitMs)) < wait)
+        throw new Error('too few replicas have answered');
       return results;
     };
     return this.connections.use(node, exchange).catch((error: unknown) => {
@@ -143,7 +143,7 @@ function operationsOn({ wait = 0 }: RedisClusterOptions, tags: readonly string[]
 /** A client of a cluster with any number of shards. It cannot read the copy of a single node. */
 export async function redisClusterClient(options: RedisClusterOptions): Promise<Client> {
   const connector = await connectorFor(options);
-  const open = () => new Connections(connector, options.timeoutMs ?? USUAL_TIMEOUT_MS);
+  const open = () => new Connections(connector, options.timeoutMs ?? durations.clients.redisClusterCallMs);
   const [forWrites, forReads] = [open(), open()];
   const inUse = () => options.nodes.filter((node) => options.isInUse?.(node) !== false);
   const ask = async (node: string, name: string, argument: string) =>

@@ -3,14 +3,10 @@
  * or else any node. In a cluster with failover, it finds the current leader by asking the servers.
  */
 
+import { durations } from '../../host/durations.ts';
 import { Refusal } from './answers.ts';
 import { balancer } from './balancer.ts';
 import type { ClientOptions, Operations } from './client.ts';
-
-/** For so long a leader that was found is taken to lead still. */
-const TRUST_MS = 200;
-/** A frozen server never answers whether it leads. */
-const ASK_MS = 1000;
 
 /** Sends one call to one server, and never repeats it. */
 export type Route = <Reply>(call: (server: string) => Promise<Reply>) => Promise<Reply>;
@@ -46,7 +42,7 @@ export function leaderFinder(
   }
   return () =>
     new Promise((resolve) => {
-      const timer = setTimeout(resolve, ASK_MS, undefined);
+      const timer = setTimeout(resolve, durations.clients.askForRoleMs, undefined);
       Promise.any(servers.map(ask))
         .then(resolve, () => resolve(undefined))
         .finally(() => clearTimeout(timer));
@@ -63,7 +59,7 @@ export function remembering(findLeader: FindLeader): FindLeader {
   let leader: string | undefined;
   let foundMs = 0;
   return async () => {
-    if (leader !== undefined && performance.now() - foundMs < TRUST_MS) return leader;
+    if (leader !== undefined && performance.now() - foundMs < durations.clients.trustLeaderMs) return leader;
     leader = await findLeader();
     foundMs = performance.now();
     return leader;

@@ -7,6 +7,7 @@ import { Agent } from 'node:http';
 import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
 import { codeOf } from '../../../fixtures/errors.ts';
 import { type Members, optional, text } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
@@ -20,7 +21,6 @@ import { type Fetched, KeyObjects, type Listed } from './s3Keys.ts';
 
 const IDS = 'ids/';
 const KEYS = 'keys/';
-const USUAL_TIMEOUT_MS = 15_000;
 
 /** Where the gateways are, and the keys for them. */
 export interface S3Options extends ClientOptions {
@@ -56,7 +56,7 @@ class Gateway {
     server: string,
   ) {
     this.#bucket = options.bucket ?? 'tabletproof';
-    this.#timeoutMs = options.timeoutMs ?? USUAL_TIMEOUT_MS;
+    this.#timeoutMs = options.timeoutMs ?? durations.clients.s3CallMs;
     this.#client = new sdk.S3Client({
       endpoint: `http://${authorityOf(options, server)}`,
       forcePathStyle: true,

@@ -1,9 +1,7 @@
 /** Waits until new Sentinels have found the servers that they watch, without which they cannot fail over. */
-import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A Sentinel asks the primary for its replicas every ten seconds, and may itself be the last service to start. */
-const DISCOVERY_MS = 25_000;
-const PAUSE_MS = 200;
+import { setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../../host/durations.ts';
 
 /** Whether an answer to `SENTINEL MASTERS` has a primary with at least so many replicas and further Sentinels. */
 function knows(monitored: unknown, replicas: number, peers: number): boolean {
@@ -23,7 +21,11 @@ export async function awaitDiscovery(
   replicas: number,
   masters: (sentinel: string) => Promise<unknown>,
 ): Promise<void> {
-  for (const endMs = performance.now() + DISCOVERY_MS; performance.now() < endMs; await sleep(PAUSE_MS)) {
+  for (
+    const endMs = performance.now() + durations.clients.sentinelDiscoveryMs;
+    performance.now() < endMs;
+    await sleep(durations.clients.sentinelPollMs)
+  ) {
     const answers = await Promise.all(sentinels.map((sentinel) => masters(sentinel).catch(() => undefined)));
     if (answers.every((each) => knows(each, replicas, sentinels.length - 1))) return;
   }

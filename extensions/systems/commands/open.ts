@@ -8,7 +8,8 @@ import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { readAs } from '../../../fixtures/fileForm.ts';
-import { endOf, lastLines, type Running } from '../../host/processes/output.ts';
+import { durations } from '../../host/durations.ts';
+import { endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
 import { Processes } from '../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
@@ -21,9 +22,6 @@ import { addProof } from './proof/proof.ts';
 import { Turns } from './turns.ts';
 
 const NODE = 'store';
-const USUAL_SETTLE_SECONDS = 15;
-/** A read ends the writer cleanly, which could hide a flaw from the next kill. So it lets a busy writer go on for this long. */
-const WRITER_MS = 1000;
 
 const TO_OVERWRITE = 'add valueBytes and overwrites to the file';
 /** Reports would otherwise advise adding methods to a driver. */
@@ -40,6 +38,7 @@ const ADVICE = {
 class CommandNode implements CommandCalls {
   readonly settleMs: number;
   readonly #client: CommandClient;
+  readonly #log: string;
   readonly #turns = new Turns();
   /** Stands for the time since the latest start. Work that has waited since an earlier one is dropped. */
   #life: { end?: string } = {};
@@ -53,9 +52,9 @@ class CommandNode implements CommandCalls {
     private readonly folder: string,
     private readonly processes: Processes,
   ) {
-    this.settleMs = 1000 * (file.settleSeconds ?? USUAL_SETTLE_SECONDS);
+    this.settleMs = file.settleSeconds === undefined ? durations.commands.usualSettleMs : 1000 * file.settleSeconds;
     this.#client = new CommandClient(file, (command, variables) => this.#launch(command, variables), this.settleMs);
-    processes.folder(NODE);
+    this.#log = `${processes.folder(NODE)}.log`;
   }
 
   /** It runs under another name than the node, so that the node's first start finds what it has made. */
@@ -76,7 +75,8 @@ class CommandNode implements CommandCalls {
       this.#expectData();
       return this.#client.list();
     });
-    const listing = this.#nextListing ?? this.#turns.lull(WRITER_MS).then(() => this.#turns.alone(read));
+    const listing =
+      this.#nextListing ?? this.#turns.lull(durations.commands.busyWriterMs).then(() => this.#turns.alone(read));
     this.#nextListing = listing;
     return listing.finally(() => {
       if (this.#nextListing === listing) this.#nextListing = undefined;
@@ -127,7 +127,7 @@ class CommandNode implements CommandCalls {
     const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env });
     const ended = once(child, 'close').then(() => {
       if (child.exitCode === 0) return undefined;
-      const failure = `${endOf(child)}${life.end === undefined ? lastLines(this.processes.log(NODE)) : ''}`;
+      const failure = `${endOf(child)}${life.end === undefined ? lastLines(tailOf(this.#log)) : ''}`;
       life.end ??= `a command ${failure}`;
       return failure;
     });

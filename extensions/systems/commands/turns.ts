@@ -1,8 +1,7 @@
 /** Keeps the commands of a library from running at once, since it may lock its files. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-
-const POLL_MS = 10;
+import { durations } from '../../host/durations.ts';
 
 /** Lines go to the one writer side by side, and each other command runs alone. */
 export class Turns {
@@ -31,6 +30,7 @@ export class Turns {
 
   /** Waits until no write is under way, but no longer than `ms`. */
   async lull(ms: number): Promise<void> {
-    for (const endMs = performance.now() + ms; this.#writes > 0 && performance.now() < endMs; ) await sleep(POLL_MS);
+    for (const endMs = performance.now() + ms; this.#writes > 0 && performance.now() < endMs; )
+      await sleep(durations.commands.pollMs);
   }
 }

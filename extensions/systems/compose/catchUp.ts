@@ -1,14 +1,12 @@
 /** Gives the driver of a compose file the means of its client to count full copies, and to make the store discard its log. */
 
 import { messageOf } from '../../../fixtures/errors.ts';
+import { durations } from '../../host/durations.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import { withoutCatchUp } from '../clients/catchUp.ts';
 import type { CatchUp, Client } from '../clients/client.ts';
 import { isSharded } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
-
-/** A table that the client has just created may not be on every node yet. */
-const TRY_MS = 3000;
 
 /** A server or a login that does not allow them costs no verdict. The certificate gives the reason. */
 export async function catchUpOf({ block, nodeEndpoints }: Cluster, client: Client): Promise<CatchUp> {
@@ -22,7 +20,7 @@ export async function catchUpOf({ block, nodeEndpoints }: Cluster, client: Clien
     await catchUp.fullCopies?.(first.name);
     return catchUp;
   };
-  return retry(tried, TRY_MS).catch((error: unknown) =>
+  return retry(tried, durations.compose.newTableMs).catch((error: unknown) =>
     withoutCatchUp(`the servers do not allow that: ${messageOf(error)}`),
   );
 }

@@ -3,12 +3,35 @@
  * give such a subnet to one of the kit's own first.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { persistently } from '../../host/containers/attempts.ts';
 import type { Docker } from '../../host/containers/connection.ts';
 import type { Lease } from '../../host/containers/engine.ts';
+import { COPY_LABEL } from '../../host/containers/removal.ts';
+import { durations } from '../../host/durations.ts';
 import { CLOSED_BRIDGE, fixedNetworks, nameInEngine } from './copy/rewrite.ts';
 import type { Cluster } from './file/cluster.ts';
+
+const isInUse = (error: unknown): boolean => /overlaps/i.test(messageOf(error));
+
+async function hasOtherCopy(docker: Docker, { name }: Lease): Promise<boolean> {
+  const networks = await persistently(() => docker.listNetworks({ filters: { label: [COPY_LABEL] } }));
+  return networks.some(({ Labels }) => Labels?.[COPY_LABEL] !== name);
+}
+
+/** The copy before this one, or that of a run which was killed, may not have been removed yet. */
+async function whileKitHoldsSubnet(docker: Docker, lease: Lease, create: () => Promise<unknown>): Promise<unknown> {
+  const endMs = performance.now() + durations.compose.subnetMs;
+  for (; ; await sleep(durations.compose.pollMs)) {
+    const mayBeFreed = performance.now() < endMs && (await hasOtherCopy(docker, lease));
+    try {
+      return await persistently(create);
+    } catch (error) {
+      if (!(isInUse(error) && mayBeFreed)) throw error;
+    }
+  }
+}
 
 /**
  * They are removed with the lease.
@@ -31,10 +54,11 @@ export async function createFixedNetworks(docker: Docker, lease: Lease, cluster:
       IPAM: { Driver: 'default', Config },
       Labels: { ...lease.labels },
     };
-    await persistently(() => docker.createNetwork(options)).catch((error: unknown) => {
-      const why = /overlaps/i.test(messageOf(error))
-        ? 'is in use; stop what has it'
-        : `is refused: ${messageOf(error)}`;
+    await whileKitHoldsSubnet(docker, lease, () => docker.createNetwork(options)).catch(async (error: unknown) => {
+      const holder = (await hasOtherCopy(docker, lease))
+        ? "another copy of the kit's may have it, so run one at a time, with --jobs 1"
+        : 'stop what has it';
+      const why = isInUse(error) ? `is in use; ${holder}` : `is refused: ${messageOf(error)}`;
       throw new Error(`the subnet ${Config.map(({ Subnet }) => Subnet).join(', ')} of the network ${name} ${why}`);
     });
   }

@@ -7,6 +7,7 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { expectLocalEngine } from '../../host/containers/connection.ts';
 import { Engine } from '../../host/containers/engine.ts';
+import { durations } from '../../host/durations.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -31,8 +32,6 @@ import { expectJoined, patiently, runSetup } from './startup.ts';
 
 /** A run mostly waits, so copies of a cluster run side by side: at most so many, with so many services in all. */
 const SIDE_BY_SIDE = { copies: 3, services: 30 };
-/** How long one attempt to create the tables may be repeated by the client itself. */
-const PREPARE_MS = 1000;
 
 const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
 
@@ -139,7 +138,9 @@ async function clientFor(stack: Stack, roles: Roles, operator: ComposeOperator) 
     stack,
     follows ? { failover: operator.leaderFinder(() => opened.client, roles.leader) } : roles,
   );
-  const operations = await patiently(stack, 'the cluster does not serve', () => opened.client.prepare(PREPARE_MS));
+  const operations = await patiently(stack, 'the cluster does not serve', () =>
+    opened.client.prepare(durations.compose.prepareMs),
+  );
   const { leader: _, ...withoutLeader } = operations;
   if (isSharded(block)) return { opened, operations: withoutLeader };
   const isFixed = follows && roles.leader !== undefined;

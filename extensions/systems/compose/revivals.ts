@@ -1,10 +1,9 @@
+import { durations } from '../../host/durations.ts';
+
 /**
  * Starts a service again that has failed while the cluster was coming up. Many files let a proxy, a replica or a job
  * start before what it needs, and their owners just run `docker compose up` once more.
  */
-
-/** How long after each of its failures a service is started again. */
-const PAUSES_MS = [1000, 5000, 15_000];
 
 /** The further starts in one copy of a cluster. */
 export class Revivals {
@@ -25,7 +24,7 @@ export class Revivals {
     const hopeless: string[] = [];
     for (const service of failed) {
       const { count = 0, failedMs = nowMs } = this.#tries.get(service) ?? {};
-      const pauseMs = PAUSES_MS[count];
+      const pauseMs = durations.compose.revivalPausesMs[count];
       const isDue = pauseMs !== undefined && nowMs - failedMs >= pauseMs;
       this.#tries.set(service, isDue ? { count: count + 1 } : { count, failedMs });
       if (pauseMs === undefined) hopeless.push(service);

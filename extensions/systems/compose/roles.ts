@@ -4,6 +4,7 @@
  * ended if a leader that was only assumed to be fixed fails over.
  */
 
+import { durations } from '../../host/durations.ts';
 import type { Client } from '../clients/client.ts';
 import { seconds } from '../history/run.ts';
 import type { Roles } from './clients.ts';
@@ -13,11 +14,6 @@ import type { Cluster } from './file/cluster.ts';
 import { View, viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 import { soleLeader } from './startup.ts';
-
-const USUAL_SETTLE_MS = 30_000;
-/** What an election may take once the leader is known to be gone. */
-const ELECTION_MS = 20_000;
-const LONGEST_WAIT_MS = 600_000;
 
 /** The roles, with what was assumed about them. */
 export interface Design {
@@ -71,10 +67,10 @@ export function settlingOf({ block, project, protocol }: Cluster): {
   const setup = (block.setup ?? []).map(({ service, run }) => new View(project, service, { command: [run].flat() }));
   const services = Object.keys(project.services).map((name) => viewOf(project, name));
   const waits = protocol.recognition.waitsMs?.([...services, ...setup]) ?? [];
-  const waitMs = Math.min(Math.max(0, ...waits), LONGEST_WAIT_MS);
-  if (block.settleMs !== undefined || waitMs + ELECTION_MS <= USUAL_SETTLE_MS)
-    return { settleMs: block.settleMs ?? USUAL_SETTLE_MS, notes: [] };
-  const settleMs = waitMs + ELECTION_MS;
+  const waitMs = Math.min(Math.max(0, ...waits), durations.compose.longestTimerMs);
+  if (block.settleMs !== undefined || waitMs + durations.compose.electionMs <= durations.compose.usualSettleMs)
+    return { settleMs: block.settleMs ?? durations.compose.usualSettleMs, notes: [] };
+  const settleMs = waitMs + durations.compose.electionMs;
   const note = `Recovery may take ${seconds(settleMs)}, since the servers are set to wait ${seconds(waitMs)} for a leader that is gone (see settleMs in x-tabletproof).`;
   return { settleMs, notes: [note] };
 }

@@ -7,8 +7,8 @@
 import { isObject } from '../../../model/util/json.ts';
 import { accepting, persistently } from '../../host/containers/attempts.ts';
 import type { Container } from '../../host/containers/connection.ts';
+import { durations } from '../../host/durations.ts';
 
-const RESTART_PAUSE_MS = 1000;
 const KILLED = 137;
 const NOT_MODIFIED = 304;
 
@@ -152,6 +152,6 @@ export class Server {
         this.exitCode = exitCode;
       });
     };
-    setTimeout(() => this.#inTurn(restart), RESTART_PAUSE_MS).unref();
+    setTimeout(() => this.#inTurn(restart), durations.compose.restartPauseMs).unref();
   }
 }

@@ -13,6 +13,7 @@ import { execute, executeUntil, launchIn, outputText } from '../../host/containe
 import { failedHealthCheckOf } from '../../host/containers/health.ts';
 import { COPY_LABEL } from '../../host/containers/removal.ts';
 import { Shell } from '../../host/containers/shell.ts';
+import { durations } from '../../host/durations.ts';
 import type { Running } from '../../host/processes/output.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
 import type { Launch } from '../clients/protocol.ts';
@@ -40,8 +41,6 @@ const USUAL_DISK_GIGABYTES = 4;
 const TAIL_LINES = 300;
 /** What a second `docker compose up` may get past: a slow first start, or an error within the engine. */
 const MAY_PASS = /is unhealthy|error during connect|context deadline|timed? ?out|resource busy|try again/i;
-const UP_PAUSES_MS = [2000, 5000, 10_000, 20_000];
-const HOOK_MS = 20_000;
 
 /** What the services of a cluster are made from. */
 export interface Materials {
@@ -287,7 +286,7 @@ export class Stack implements Resource {
   async #up(file: Rewritten, ...selection: readonly string[]): Promise<void> {
     const { engine, cluster } = this.blueprint;
     const handover = { name: this.#lease.name, file, folder: cluster.files.folder, signal: this.#closing.signal };
-    for (const pauseMs of [...UP_PAUSES_MS, undefined]) {
+    for (const pauseMs of [...durations.compose.upPausesMs, undefined]) {
       try {
         return await this.#make(() => engine.compose(handover, 'up', '--detach', ...selection));
       } catch (error) {
@@ -338,7 +337,7 @@ export class Stack implements Resource {
     const server = await Server.of(container, {
       isRestarted: (exitCode, restarts) => isRestarted(service, exitCode, restarts),
       async runHooks(kind) {
-        for (const hook of service[kind] ?? []) await within(HOOK_MS, () => execute(container, hook));
+        for (const hook of service[kind] ?? []) await within(durations.compose.hookMs, () => execute(container, hook));
       },
       beforeStart: () => this.disks.expectPresent().then(() => this.firewall.release(node)),
     });

@@ -1,6 +1,8 @@
 /** Waits until a new copy of a cluster serves: runs its setup, learns who leads, and creates the tables. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { durations } from '../../host/durations.ts';
 import { type Client, NoRole, type Operations } from '../clients/client.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
@@ -8,14 +10,7 @@ import { withoutPasswords } from './file/secrets.ts';
 import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 
-/** A first start initialises the data folders, and must fit into the five minutes that the kit gives a driver. */
-const START_MS = 200_000;
-/** How long an error that is the user's to fix may last, since a service may yet create the account or attach a replica. */
-const LASTING_MS = 20_000;
-/** How long a start may take once a helper has failed, which the cluster may not need after all. */
-const WITHOUT_HELPER_MS = 90_000;
 const MOST_RESTARTS = 30;
-const PAUSE_MS = 300;
 
 const REFUSED_LOGIN =
   /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature|requires authentication/i;
@@ -23,7 +18,15 @@ const REFUSED_LOGIN =
 const NO_TABLE = /(table|relation) .* does(n't| not) exist/i;
 
 /** An error that waiting will hardly cure. */
-class Lasting extends Error {}
+class Lasting extends Error {
+  /** @param ms for how long it is waited out nonetheless. */
+  constructor(
+    message: string,
+    readonly ms = durations.compose.lastingErrorMs,
+  ) {
+    super(message);
+  }
+}
 
 function classified(error: unknown): unknown {
   const message = messageOf(error);
@@ -64,7 +67,7 @@ function helpersOf(cluster: Cluster): readonly string[] {
 
 /** A cluster may serve without one of its voters, but would then be blamed for not failing over. */
 async function revivePartners(stack: Stack): Promise<void> {
-  for (; ; await sleep(PAUSE_MS)) {
+  for (; ; await sleep(durations.compose.pollMs)) {
     const failed = await stack.failedAmong(partnersOf(stack.blueprint.cluster));
     if ((await stack.revivals.hopelessAmong(failed)).length === failed.length) return;
   }
@@ -83,7 +86,7 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
   const { cluster } = stack.blueprint;
   const beganMs = performance.now();
   let hopefulMs = beganMs;
-  for (; ; await sleep(PAUSE_MS)) {
+  for (; ; await sleep(durations.compose.pollMs)) {
     await expectAlive(stack);
     try {
       const result = await step();
@@ -95,8 +98,10 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
       const failed = await stack.revivals.hopelessAmong(await stack.failedAmong(helpersOf(cluster)));
       const now = performance.now();
       if (!(error instanceof Lasting)) hopefulMs = now;
-      const limitMs = failed.length > 0 ? WITHOUT_HELPER_MS : START_MS;
-      if (now - hopefulMs > LASTING_MS || now - beganMs > limitMs || isCutOff(cluster, failed))
+      // The block's `settleMs` is the longest that a start may take.
+      const lastingMs = Math.max(error instanceof Lasting ? error.ms : 0, cluster.block.settleMs ?? 0);
+      const limitMs = failed.length > 0 ? durations.compose.withoutHelperMs : durations.compose.startMs;
+      if (now - hopefulMs > lastingMs || now - beganMs > limitMs || isCutOff(cluster, failed))
         throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`));
     }
   }
@@ -111,6 +116,7 @@ export async function runSetup(stack: Stack, client: Client, commands: readonly 
     client.leads(node).catch((error: unknown) => isAnswer(error) || Promise.reject(error));
   // A command may need another node, which can be slower to start than its own.
   async function fail(error: unknown): Promise<never> {
+    if (nodeEndpoints.length === 0) throw new Lasting(messageOf(error), durations.compose.unknownStartMs);
     const asked = await Promise.allSettled(nodeEndpoints.flatMap(({ name }) => (stack.has(name) ? answers(name) : [])));
     throw asked.every(({ status }) => status === 'fulfilled') ? new Lasting(messageOf(error)) : error;
   }

@@ -2,7 +2,7 @@
  * A simulated clock for whole runs of the kit. Vitest's fake timers search all pending timers for each one that they
  * fire, which took more than a third of the time of a run.
  */
-import { setImmediate as turn } from 'node:timers/promises';
+import { setTimeout as realSleep, setImmediate as turn } from 'node:timers/promises';
 
 class Timer {
   constructor(
@@ -68,8 +68,11 @@ function install(clock: Clock): () => void {
   };
 }
 
-/** Runs work whose waits take no real time, so that its deadlines do not depend on the machine. */
-export async function inFakeTime<T>(work: () => Promise<T>): Promise<T> {
+/**
+ * Runs work whose waits take no real time, so that its deadlines do not depend on the machine.
+ * @param isBusy holds the clock, as while a real program works.
+ */
+export async function inFakeTime<T>(work: () => Promise<T>, isBusy = () => false): Promise<T> {
   const clock = new Clock();
   const uninstall = install(clock);
   let isOver = false;
@@ -79,7 +82,10 @@ export async function inFakeTime<T>(work: () => Promise<T>): Promise<T> {
   const working = (async () => work())();
   working.then(end, end);
   // Each turn lets everything run that the last timer has set off, before the clock moves on.
-  for (await turn(); !isOver; await turn()) clock.fireNext();
+  for (await turn(); !isOver; await turn()) {
+    if (isBusy()) await realSleep(1);
+    else clock.fireNext();
+  }
   uninstall();
   return working;
 }

@@ -6,6 +6,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { messageOf } from '../../../../fixtures/errors.ts';
+import { durations } from '../../durations.ts';
 import { locate } from '../../processes/guard.ts';
 import { lastLines } from '../../processes/output.ts';
 import type { CallPlace } from '../recording.ts';
@@ -120,7 +121,7 @@ export async function straceObstacle(): Promise<string | undefined> {
   // In the background, a strace that cannot attach would leave the command waiting.
   const [program = '', ...args] = words.filter((word) => word !== '-DD');
   try {
-    await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'], { timeout: 30_000 });
+    await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'], { timeout: durations.host.straceTrialMs });
     return undefined;
   } catch (error) {
     const told = error instanceof Error && 'stderr' in error && error.stderr ? String(error.stderr) : messageOf(error);

@@ -9,11 +9,11 @@
 
 import { spawnSync } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { durations } from '../../durations.ts';
 import { unlessGone } from '../../processes/processTree.ts';
 import { CHUNK, type Pages, readPages } from '../pages.ts';
 import { type Call, textOf } from './calls.ts';
 
-const POLL_MS = 1;
 const SYNC_BEGINS = /^(\d+) +[\d.]+ (msync|fsync|fdatasync)\((?:0x([0-9a-f]+),|(\d+<[^>]*>))/;
 const STOPPED = /^(\d+) +[\d.]+ --- stopped by SIGSTOP/;
 const FAILED = / = -1 (EIO|ENOSPC|EFBIG) /;
@@ -53,7 +53,7 @@ export class Watcher {
     private readonly folder?: string,
   ) {
     this.#handle = openSync(file, 'r');
-    this.#timer = setInterval(() => this.#poll(), POLL_MS).unref();
+    this.#timer = setInterval(() => this.#poll(), durations.host.straceLogPollMs).unref();
   }
 
   /** The copy that was taken at a sync. */

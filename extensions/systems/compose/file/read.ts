@@ -1,4 +1,5 @@
 /** Lets Compose read the user's files, so that anchors, variables, `.env` and overrides mean what they always do. */
+
 import { dirname, resolve } from 'node:path';
 import type { PlacedFlaw } from '../../../../adapters/documents/document.ts';
 import { parseAnyYaml, topOfYaml } from '../../../../adapters/documents/yaml.ts';
@@ -8,14 +9,12 @@ import type { Flaw } from '../../../../model/util/flaw.ts';
 import { jsonIn } from '../../../../model/util/json.ts';
 import { ComposeFailure, type ComposeOutput, runCompose } from '../../../host/containers/compose.ts';
 import { type Guarding, startGuard } from '../../../host/containers/guard.ts';
+import { durations } from '../../../host/durations.ts';
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project } from './project.ts';
 import { rewordingsIn } from './rewordings.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
-
-/** `limits.ts` sees neither included files nor variables, which can also stand for any amount. */
-const READ_SECONDS = 20;
 
 let guarding: Guarding | undefined;
 
@@ -68,13 +67,13 @@ async function mergedByCompose(paths: readonly string[]): Promise<ComposeOutput>
     if (flaws.length > 0) throw dataErrorOf(path, flaws);
   }
   const args = [...paths.flatMap((path) => ['--file', resolve(path)]), 'config', '--format', 'json'];
-  const signal = AbortSignal.timeout(READ_SECONDS * 1000);
+  const signal = AbortSignal.timeout(durations.compose.readMs);
   guarding ??= startGuard();
   try {
     return await runCompose(args, { signal, onStart: guarding });
   } catch (error) {
     if (!signal.aborted) throw error instanceof ComposeFailure ? unreadable(paths, error) : error;
-    const found = `Compose has not read the files within ${READ_SECONDS} s`;
+    const found = `Compose has not read the files within ${durations.compose.readMs / 1000} s`;
     const expected = 'fewer aliases and variables within each other, also in included files';
     throw new DataError(paths.join(','), { pointer: '', found, expected });
   }
