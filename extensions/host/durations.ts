@@ -1,13 +1,25 @@
 /**
  * Names every duration with which the kit tests real systems, and gives its reason.
  *
- * A number is a time in milliseconds. A function derives one from the driver's `settleMs`, which has two meanings: it is
- * the deadline for what a system promises, and it is the length of a fault that the system does not answer. A sound
- * system that answers quickly therefore gets no longer run from a generous `settleMs`.
+ * A number is a time in milliseconds. Most functions derive one from the driver's `settleMs`, so that a store which
+ * settles quickly is not waited for long. `settleMs` itself has two meanings: it is the deadline for what a system
+ * promises, and it is the length of a fault of the table that the system does not answer.
  */
 
 /** The durations, in groups that are named after the code which uses them. The groups are in alphabetical order. */
 export const durations = {
+  /** Single calls of a driver's methods. */
+  calls: {
+    /** A method that must work, such as `start`, may itself wait for the system. */
+    usualMs: (settleMs: number) => 2 * settleMs,
+    /** An operator's work, such as replacing a disk, may change the membership twice and copy all data. */
+    operatorMs: (settleMs: number) => 5 * settleMs,
+    /** A system that recovers is not pestered with a call that it has refused. */
+    retryPauseMs: (settleMs: number) => Math.min(500, settleMs / 50),
+    /** A wait polls less often the longer it lasts, and so overshoots by about a tenth. */
+    pollPauseMs: (spentMs: number) => Math.min(500, 20 + spentMs / 10),
+  },
+
   /** The built-in clients of protocols. */
   clients: {
     /** How long a server may take to accept a connection. */
@@ -35,6 +47,7 @@ export const durations = {
     /** How often the Sentinels are asked whether they have found all replicas. */
     sentinelPollMs: 200,
   },
+
   /** Stores that are two shell commands. */
   commands: {
     /** How long the writer in a container may take to acknowledge its first write. */
@@ -48,6 +61,7 @@ export const durations = {
     /** How often a read looks whether the writer has a pause. */
     pollMs: 10,
   },
+
   /** The copies of a compose file. */
   compose: {
     /** How long Compose may read the files. Included files and variables can stand for any amount of text. */
@@ -83,6 +97,7 @@ export const durations = {
     /** How long a fixed subnet is awaited while an earlier copy may still hold it. */
     subnetMs: 60_000,
   },
+
   /** Calls to the Docker engine. */
   containers: {
     /** Under load, the engine refuses some calls that it grants a moment later. */
@@ -92,6 +107,7 @@ export const durations = {
     /** The guard removes all several times, since what the engine was asked for in the last moment may appear later. */
     guardPausesMs: [0, 1000, 3000],
   },
+
   /** Processes, disks and recordings on this machine. */
   host: {
     /** The clock by which the kernel dates files is coarser than that of `Date.now`. */
@@ -113,6 +129,111 @@ export const durations = {
     /** How often the size of a program's log is checked. Endless output adds some hundred megabytes meanwhile. */
     logPollMs: 250,
   },
+
+  /** The writers and readers that run during a scenario. */
+  load: {
+    /** The first few writes of a load show that it works, and a slow store gets time for them. */
+    firstWritesMs: (settleMs: number) => settleMs / 4,
+    /** A store with little data may never have flushed or rotated a file, but more data is not worth a long wait. */
+    warmUpMs: (settleMs: number) => Math.min(1000, settleMs / 10),
+    /** The load runs at full speed for this long before a fault, so that losses of a second or two are comparable. */
+    fullSpeedMs: 2000,
+    /** During a long wait a writer makes one write in this time. That still times a stall closely. */
+    pacedWriteMs: 20,
+    /** The rest after a call that has failed, so that refusals do not fill the history. */
+    afterFailureMs: (settleMs: number) => Math.min(50, 1 + settleMs / 50),
+    /** The rest after a call that a driver in this process has answered at once, so that the steps get their turn. */
+    afterInstantMs: (settleMs: number) => Math.min(100, settleMs / 100),
+    /** The rest after fetching a value, where each id has one, and where few have. */
+    afterValueMs: 5,
+    rareValueMs: 100,
+    /** A read that takes longer is followed by a rest of the time that it has taken beyond this. */
+    quickReadMs: 100,
+    /** A silence of this length is no ordinary pause between two answers, and further writes are sent. */
+    probeAfterMs: (healthyWriteMs: number) => Math.max(100, 2 * healthyWriteMs),
+    /** Those writes come ever more seldom, which times a stall to a twelfth and leaves few calls hanging. */
+    probeEveryMs: (silentMs: number) => Math.max(100, silentMs / 12),
+    /** After each such time, the kit looks whether more writers have raised the rate. */
+    hurryRoundMs: 1000,
+    /** A writer in a hurry gives up on a write that takes much longer than its last, but never at once. */
+    impatienceMs: (latencyMs: number) => 2.5 * latencyMs,
+    leastImpatienceMs: (answerMs: number) => answerMs / 8,
+    /** Transactions run for this long, so that many of them overlap. */
+    transactionsMs: 2000,
+    /** Most expiring keys go within a scenario, some while a node is away. The last shows a fault that expires keys early. */
+    livesMs: [2000, 5000, 2000, 3_600_000],
+    /** Stores round the times of expiry, and count them by another clock than the history's. */
+    expiryRoundingMs: 100,
+  },
+
+  /** The lengths of the faults in scenarios that look for violations. Those of the table come from the store. */
+  outages: {
+    /** No step of a fixture may wait for longer, so that a typing error does not hang a run. */
+    longestWaitMs: 600_000,
+    /** A fixed wait is shortened to this on a store that settles quickly. */
+    longestHoldMs: (settleMs: number) => settleMs / 15,
+    /** Random scenarios gain more from many faults than from long ones. */
+    randomWaitMs: (settleMs: number) => Math.ceil(Math.min(1000, settleMs / 20)),
+    /** Idle links carry little, and a system needs time to act on their silence. */
+    shortCutMs: 2000,
+    /** A server first uses up the files that it has allocated in advance. */
+    shortFullDiskMs: 1000,
+    /** Systems that give up on their replicas commonly do so within ten seconds. */
+    withoutQuorumMs: (settleMs: number) => Math.min(settleMs, 12_000),
+    /** Stores commonly keep what a node misses for some seconds, or up to a size. */
+    longMs: (settleMs: number) => Math.min(4 * settleMs, 20_000),
+    /** A slow store gets this long for the writes of a long outage, and for the old keys before it. */
+    writingMs: (outageMs: number) => Math.min(60_000, 3 * outageMs),
+    oldKeysMs: (outageMs: number) => outageMs / 2,
+    /** A full copy may take less than a second, so a node is often asked whether it receives one. */
+    copyPollMs: 10,
+    /** The node is read this often meanwhile, in case its copy is over already. */
+    copyReadMs: 1000,
+    /** So long after its start a node may be amid its copy, for a driver that cannot tell. */
+    amidCopyMs: [100, 400, 1500],
+    /** A certificate gives the length of a fault without any call only if it lasts longer. */
+    worthTellingMs: 1000,
+  },
+
+  /** The steps on a store that shows where its replicas are. Such nodes tend to be slow. */
+  placement: {
+    /** The load waits at least this long for an answer. */
+    answerMs: (settleMs: number) => settleMs / 20,
+    /** The load gets this long for the writes of one step. */
+    stepLoadMs: (settleMs: number) => settleMs / 30,
+    /** How long writes are tried that the store may refuse: under one fault, and where a success is unlikely. */
+    tryMs: (settleMs: number) => settleMs / 3,
+    briefTryMs: (settleMs: number) => settleMs / 12,
+    /** A node that has returned gets this long to serve or to receive a copy. Nothing is demanded of it. */
+    joinMs: (settleMs: number) => settleMs / 6,
+    /** If the last copies took longer, a new cluster is quicker than copying this one's data again. */
+    slowCopyingMs: (settleMs: number) => settleMs / 3,
+    /** A listing is gathered from several nodes, and a cancelled copy lingers. So a briefer overlap proves nothing. */
+    overlapMs: (settleMs: number) => settleMs / 60,
+    /** Copies are watched until each could have been seen for a whole overlap. */
+    watchMs: (overlapMs: number) => 2 * overlapMs,
+  },
+
+  /** The rehearsal of an operator's procedures. */
+  procedures: {
+    /** A step may move all data. */
+    stepMs: (settleMs: number) => 3 * settleMs,
+    /** After a step has failed, waiting long for the next ones would only cost time. */
+    afterFailureMs: (settleMs: number) => settleMs / 3,
+    /** The fixed scenarios interrupt a step after this time, some of which its command needs to start. */
+    interruptAfterMs: (settleMs: number) => Math.ceil(Math.min(600, settleMs / 20)),
+    /** The fault that interrupts it lasts long enough for the procedure to run into it. */
+    outageMs: (settleMs: number) => settleMs / 4,
+    /** A command that is killed gets this long to end. */
+    killedMs: (settleMs: number) => settleMs / 10,
+    /** The load then meets what the command has left half done. */
+    afterKillMs: 2000,
+    /** A tool may look at the cluster for this long before it moves anything. */
+    beginMs: (settleMs: number) => settleMs / 6,
+    /** The load runs for this long in each state between two steps. */
+    mixedStateMs: (settleMs: number) => Math.min(4000, settleMs / 7),
+  },
+
   /** The life of one system under test. */
   runner: {
     /** A first start may have to build images and to elect a leader. */
@@ -123,5 +244,95 @@ export const durations = {
     pollMs: 50,
     /** A new system gives the cleaner history, so one that starts faster than this is replaced after any failure. */
     slowStartMs: 5000,
+    /** A system that is slow to start, such as one in many containers, is also slow to remove. */
+    removalMs: (settleMs: number, startMs: number) =>
+      Math.max(1000, Math.min(8000, 2 * settleMs), settleMs, 2 * startMs),
+    /** A driver's clients may wait for a frozen node, so its processes are ended early in the time for `close`. */
+    beforeKillMs: (closeMs: number) => closeMs / 4,
+    /** An engine that hangs must not keep a finding from being reported, so its logs get no more time. */
+    readLogsMs: 10_000,
+    /** The process that holds a driver's namespaces gets this long to release a system. */
+    releaseMs: 6000,
+    /** That process is kept for this long, since the next system usually follows at once. */
+    idleMs: 5000,
+    /** The time limit unless the user sets one. */
+    usualTimeMs: 900_000,
+    /** After a violation, each failure costs a new cluster and a long wait, and cannot change the verdict any more. */
+    afterViolationMs: 270_000,
+  },
+
+  /** The measurement of what faults cost. */
+  table: {
+    /** Times that differ by no more count as the same. Timers and a busy machine allow no finer figure. */
+    precisionMs: (ms: number) => Math.max(200, ms / 10),
+    /** Two aimed faults whose losses differ by no more have hit the same point of the store's timer. */
+    alikeMs: (ms: number) => Math.max(120, ms / 20),
+    /** On the loopback a replica never lags, so the links of a leader whose machine is lost are first cut for this long. */
+    withoutLinkMs: 1000,
+    /** A replica on the same machine may lag by this much without waiting for any timer. */
+    lagMs: 20,
+    /** A shorter stall may be a hiccup of the machine, and does not show that the store has noticed a fault. */
+    noticeableStallMs: 1000,
+    /** A fault goes on for this long after its answer, which shows whether a former leader still takes writes. */
+    afterAnswerMs: (settleMs: number) => Math.min(1000, settleMs / 10),
+    /** A write that is answered within this time has not been held. */
+    promptMs: (latencyMs: number) => 2 * latencyMs + 10,
+    /** The latency of a healthy write may rise by this much with each write, so that a stall does not pass for it. */
+    slowerLatencyMs: (latencyMs: number) => 1.1 * latencyMs + 1,
+    /** A write hangs once another one is acknowledged that was sent later by this time. */
+    hangMs: (latencyMs: number) => Math.max(500, 10 * latencyMs),
+    /** A round that takes no longer is repeated once even if it has lost nothing, since it may have followed a save. */
+    quickRoundMs: 5000,
+    /** The load before a further round is at least this long, since many stores sync once a second. */
+    secondLoadMs: 1000,
+    /** Without a greater budget, the load grows no further. The cell then says that all since the last save is lost. */
+    longestLoadMs: 16_000,
+    /** A load or a fault of this length can show that a budget is exceeded. */
+    beyondMs: (lostMs: number) => 1.2 * lostMs + 500,
+    /** An aimed fault comes this long before the expected save, which the kit knows only to a few writes. */
+    beforeSaveMs: 120,
+    /** A measurement waits this long for a node that is slow to return. The deadline for that node is the verdict's. */
+    stragglerMs: (settleMs: number) => settleMs / 4,
+  },
+
+  /** The waits for a store to answer, to serve and to catch up. */
+  waits: {
+    /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
+    patienceMs: (settleMs: number, healthyWriteMs: number) =>
+      Math.max(Math.min(500, settleMs / 10), 5 * healthyWriteMs),
+    /** How long a call is watched that a sound store cannot answer. A flawed one answers it as fast as a healthy write. */
+    refusalMs: (settleMs: number, healthyWriteMs: number) => Math.max(Math.min(150, settleMs / 10), 5 * healthyWriteMs),
+    /** How long a call is waited for that the store should answer, before the next is sent. */
+    answerMs: (patienceMs: number) => 4 * patienceMs,
+    /** A node that should be down is asked only briefly, since an acknowledgement waits for that. */
+    faultProbeMs: (patienceMs: number) => patienceMs / 2,
+    /** The longest time for one call within a wait, so that a call which hangs does not use up the deadline. */
+    slowCallMs: (settleMs: number) => settleMs / 4,
+    /** A first start may take longer than a restart. */
+    firstServiceMs: (settleMs: number) => 3 * settleMs,
+    /** How long the kit waits for what the store has not promised, such as a write or an election under some faults. */
+    unpromisedMs: (settleMs: number) => settleMs / 2,
+    /** The same while a disk is full or a file is damaged, where a write is less likely still. */
+    doubtfulWriteMs: (settleMs: number) => settleMs / 4,
+    /** A store gets this long to serve by itself before the driver's `restoreQuorum` is called. */
+    beforeOperatorMs: (settleMs: number) => settleMs / 3,
+    /** Nodes get this long to catch up under load, which is where writes get lost. The deadline comes afterwards. */
+    catchUpMs: (settleMs: number) => settleMs / 8,
+    /** A node that was frozen gets this long to answer, so that it can be caught serving a stale read. */
+    staleNodeMs: (settleMs: number, patienceMs: number) => Math.max(settleMs / 8, 2 * patienceMs),
+    /** A driver may be stuck on a node that is cut off, and answer better at the next try. */
+    askForLeaderMs: 2000,
+    /** The pauses between batches of writes double from this one, so that a wait has about six of them. */
+    firstBatchPauseMs: (waitMs: number) => waitMs / 64,
+    /** What every node lacks after this time is not about to be applied. */
+    lossIsCertainMs: (settleMs: number) => settleMs / 10,
+    /** Where no node can be asked, a write that a read has lacked gets this long to come back. */
+    returnOfWriteMs: (settleMs: number) => Math.min(settleMs, 15_000),
+    /** A check at rest may spend this long on values that an earlier check has found intact. */
+    oldValuesMs: (settleMs: number) => settleMs / 30,
+    /** A node whose last answer is older may have changed since. */
+    freshReadMs: (settleMs: number) => settleMs / 2,
+    /** After this time, what is still missing is not late but gone. */
+    giveUpMs: { contents: (settleMs: number) => 2 * settleMs, service: (settleMs: number) => 3 * settleMs },
   },
 };

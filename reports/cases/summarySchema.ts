@@ -71,6 +71,7 @@ const incident = open<Incident>({
   happened: words,
   times: count,
   scenario: optional(words),
+  fault: optional(words),
   costs: listOf(
     open<Cost>({
       column: words,
@@ -78,6 +79,8 @@ const incident = open<Incident>({
       harm: number,
       ms: optional(bounds),
       writes: optional(bounds),
+      isWithinBudget: optional(flag),
+      needsRestart: optional(flag),
       evidence: evidenceSchema,
     }),
   ),

@@ -37,7 +37,11 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     if (!isMeasurement && !measurements.isComplete) await measurements.awaitLast(() => budget.isSearchOver);
     if (target.batch !== undefined && run > 0) return target.batch.run(scenarios, how);
     options.onCase?.(place);
-    return Promise.all(scenarios.map((each) => this.#runOnTarget(each, { ...how, ...(run > 0 && { run }) })));
+    return Promise.all(
+      scenarios.map((each) =>
+        this.#runOnTarget(each, { ...how, ...(run > 0 && { run }), ...(isMeasurement && { isMeasurement }) }),
+      ),
+    );
   }
 
   /** Deciding one finding can bring up another, and other lanes go on meanwhile. */

@@ -64,6 +64,10 @@ export interface Cost<Proof = Evidence> {
   readonly ms?: Bounds;
   /** The number of writes that the cell states. */
   readonly writes?: Bounds;
+  /** Whether the writes that it counts were lost within a budget. */
+  readonly isWithinBudget?: boolean;
+  /** Whether a server stayed down until the kit started it, since the target has no restart policy for that. */
+  readonly needsRestart?: boolean;
   /** The events that show it. */
   readonly evidence: Proof;
 }
@@ -71,7 +75,10 @@ export interface Cost<Proof = Evidence> {
 /** Something that has happened to the target, such as `the leader crashed`, with the worst that it has cost. */
 export interface Incident<Proof = Evidence> {
   readonly happened: string;
+  /** 0 if its costs follow from the design, and it was not tried. */
   readonly times: number;
+  /** The name under which a budget knows it. */
+  readonly fault?: string;
   /** The fixed scenario that has shown its gravest cost, and with which it can be repeated. */
   readonly scenario?: string;
   /** The gravest column comes first. */
@@ -176,6 +183,19 @@ function isWorse<Proof>(one: Cost<Proof>, other: Cost<Proof>): boolean {
   return one.harm === other.harm ? JSON.stringify(one) < JSON.stringify(other) : one.harm > other.harm;
 }
 
+/** The worst cost of a cell, with bounds that hold for the greatest of all. Two costs may be worst in different respects. */
+function covering<Proof>(worst: Cost<Proof>, all: readonly Cost<Proof>[]): Cost<Proof> {
+  const widened = (key: 'ms' | 'writes'): Bounds | undefined => {
+    const known = all.flatMap((each) => each[key] ?? []);
+    const atLeast = Math.max(...known.map((each) => each.atLeast));
+    const atMost = Math.max(...known.map((each) => each.atMost ?? each.atLeast));
+    return worst[key] && { atLeast, ...(worst[key].atMost !== undefined && { atMost }) };
+  };
+  const ms = widened('ms');
+  const writes = widened('writes');
+  return { ...worst, ...(ms && { ms }), ...(writes && { writes }) };
+}
+
 /** One incident for each thing that has happened, with the worst cost in each column. */
 export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
   const byName = [...grouped(all, ({ happened }) => happened)].sort(([one], [other]) => (one < other ? -1 : 1));
@@ -184,10 +204,13 @@ export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly
       same.flatMap(({ costs }) => costs),
       ({ column }) => column,
     );
-    const costs = [...columns.values()].map((own) => own.reduce((one, other) => (isWorse(other, one) ? other : one)));
-    const showing = costs.flatMap((cost) => same.filter((each) => each.costs.includes(cost)));
+    const worst = [...columns.values()].map((own) => own.reduce((one, other) => (isWorse(other, one) ? other : one)));
+    const showing = worst.flatMap((cost) => same.filter((each) => each.costs.includes(cost)));
     const scenario = showing.find((each) => each.scenario !== undefined)?.scenario;
-    return { happened, times: sumOf(same.map(({ times }) => times)), ...(scenario && { scenario }), costs };
+    const fault = showing.find((each) => each.fault !== undefined)?.fault;
+    const costs = worst.map((cost) => covering(cost, columns.get(cost.column) ?? []));
+    const times = sumOf(same.map((each) => each.times));
+    return { happened, times, ...(scenario && { scenario }), ...(fault && { fault }), costs };
   });
 }
 

@@ -87,6 +87,8 @@ export interface RunOptions {
   readonly purpose: Purpose;
   /** The number of a generated case, from 1. */
   readonly run?: number;
+  /** Whether the case is run for what it measures, so that it is worth finishing after a failure. */
+  readonly isMeasurement?: boolean;
 }
 
 /** What a case has shown outside the result of `run`: after it had ended, or before the target broke off. */

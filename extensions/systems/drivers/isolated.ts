@@ -1,8 +1,10 @@
 /** A driver that runs in namespaces, as the kit outside sees it. */
+
 import type { ChildProcess } from 'node:child_process';
 import { chmodSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { durations } from '../../host/durations.ts';
 import { unshareArguments } from '../../host/network/namespaces.ts';
 import { Guard, nodeArguments } from '../../host/processes/guard.ts';
 import { endOf } from '../../host/processes/output.ts';
@@ -11,9 +13,6 @@ import { secret } from '../../host/processes/secrets.ts';
 import { DriverError, within } from '../history/run.ts';
 import { batching, type DriverFile, type Notice, type Request, type Service } from './channel.ts';
 import type { Members, Wanted } from './supply.ts';
-
-const RELEASE_MS = 6000;
-const IDLE_MS = 5000;
 
 interface Pending {
   readonly name: string;
@@ -61,8 +60,8 @@ class DriverProcess {
 
   /** Ends its system, and waits a while for the next. */
   async release(): Promise<void> {
-    const outcome = await within(RELEASE_MS, () => this.request('release'));
-    if (outcome.is === 'answered') this.#idle = setTimeout(() => this.#close(), IDLE_MS).unref();
+    const outcome = await within(durations.runner.releaseMs, () => this.request('release'));
+    if (outcome.is === 'answered') this.#idle = setTimeout(() => this.#close(), durations.runner.idleMs).unref();
     else await this.#close();
   }
 

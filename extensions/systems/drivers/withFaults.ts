@@ -4,6 +4,7 @@
  * otherwise it runs in the kit's process.
  */
 
+import { durations } from '../../host/durations.ts';
 import { Machine } from '../../host/machine.ts';
 import type { Nemesis } from '../../host/processes/host.ts';
 import { Scope } from '../../host/processes/scope.ts';
@@ -26,8 +27,6 @@ import {
 
 type Open = (size?: number) => unknown;
 type Size = Parameters<Open>;
-
-const CLOSE_MS = 8000;
 
 function faultsIn(nemesis: Nemesis | undefined): readonly string[] {
   return [...supplies.keys()].filter((fault) => namesIn(nemesis).some((name) => name === fault || name === 'all'));
@@ -125,7 +124,7 @@ export function withNemesis(open: Open, nemesis: Nemesis | undefined, file?: Dri
     const wanted = await wantedBy(nemesis, file, against);
     decided = opener(open, wanted, file);
     if (equipmentFor(wanted).length === 0) return supplied(members, machine, wanted);
-    await within(CLOSE_MS, () => typeof members.close === 'function' && members.close());
+    await within(durations.runner.closeMs, () => typeof members.close === 'function' && members.close());
     await scope.close();
     return decided(...size);
   }

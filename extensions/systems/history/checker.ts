@@ -40,6 +40,14 @@ export interface CostProof {
   readonly sentence?: string;
 }
 
+/** What else is known of an occurrence. */
+export interface AboutIncident {
+  /** The name under which a budget knows its fault. */
+  readonly fault?: string | undefined;
+  /** 0 for what follows from the design, and was not tried. 1 when absent. */
+  readonly times?: number;
+}
+
 /** Takes the next event. An answer comes with its call. Values from a file are untrusted: validate them, or throw. */
 export type Follower = (event: HistoryEvent, line: number, call?: Call & HistoryEvent) => void;
 
@@ -95,7 +103,7 @@ export interface CheckContext {
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
   /** Adds one occurrence to a row of the table with which the report begins. It counts whether or not the scenario passes. */
-  incident(happened: string, costs: readonly Cost<CostProof>[]): void;
+  incident(happened: string, costs: readonly Cost<CostProof>[], about?: AboutIncident): void;
   /** Says what became of a fault at one request. */
   cell(cell: GridCell): void;
 }

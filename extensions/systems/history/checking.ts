@@ -1,6 +1,6 @@
 /** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
 import { addCell, type Cost, type GridCell, type Hit, type Incident } from '../../../engine/search/index.ts';
-import type { CheckContext, Checker, CostProof, Follower, View, Violation } from './checker.ts';
+import type { AboutIncident, CheckContext, Checker, CostProof, Follower, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** An entry of the timeline. */
@@ -194,8 +194,9 @@ export class Checking implements CheckContext {
     this.#seen.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
   }
 
-  incident(happened: string, costs: readonly Cost<CostProof>[]): void {
-    this.#seen.incidents.push({ happened, times: 1, ...(this.#scenario && { scenario: this.#scenario }), costs });
+  incident(happened: string, costs: readonly Cost<CostProof>[], { fault, times = 1 }: AboutIncident = {}): void {
+    const scenario = times > 0 ? this.#scenario : undefined;
+    this.#seen.incidents.push({ happened, times, ...(scenario && { scenario }), ...(fault && { fault }), costs });
   }
 
   cell(cell: GridCell): void {

@@ -8,6 +8,7 @@ import { setMaxListeners } from 'node:events';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { isObject } from '../../../model/util/json.ts';
 import { clip, type Redact } from '../../../reports/text.ts';
+import { durations } from '../../host/durations.ts';
 import { redact as redactSecrets } from '../../host/processes/secrets.ts';
 import type { CheckContext, View } from './checker.ts';
 import { type Checking, noObservations, type Observations } from './checking.ts';
@@ -105,6 +106,8 @@ export class Run {
   readonly settleMs: number;
   /** A session clears this if the system has not healed, though it broke no promise that is checked. */
   isReusable = true;
+  /** Whether the scenario under way fills a row of the table, and goes on for that after it has failed. */
+  isMeasuring = false;
   #isClosed = false;
   readonly #beganMs = performance.now();
   #over = new AbortController();
@@ -222,7 +225,7 @@ export class Run {
    * Calls a method that must work, such as `stop`.
    * @throws DriverError if it throws or hangs.
    */
-  async call<T>(request: string | Request<T>, work: Work<T>, ms = 2 * this.settleMs): Promise<T> {
+  async call<T>(request: string | Request<T>, work: Work<T>, ms = durations.calls.usualMs(this.settleMs)): Promise<T> {
     const outcome = await this.within(ms, () => this.invoke(request, work));
     if (outcome.is === 'answered') return outcome.value;
     throw new MethodFailure(methodOf(request), problemOf(outcome, ms));
@@ -232,8 +235,12 @@ export class Run {
    * Calls a method that is safe to repeat, and that a system may refuse while it recovers, such as `throttle`.
    * @throws DriverError if it hangs, or still throws after `settleMs`.
    */
-  async retry<T>(request: string | Request<T>, work: Work<T>, ms = 2 * this.settleMs): Promise<T> {
-    for (const endMs = performance.now() + this.settleMs; ; await this.sleep(Math.min(500, this.settleMs / 50))) {
+  async retry<T>(request: string | Request<T>, work: Work<T>, ms = durations.calls.usualMs(this.settleMs)): Promise<T> {
+    for (
+      const endMs = performance.now() + this.settleMs;
+      ;
+      await this.sleep(durations.calls.retryPauseMs(this.settleMs))
+    ) {
       const outcome = await this.within(ms, () => this.invoke(request, work));
       if (outcome.is === 'answered') return outcome.value;
       if (outcome.is === 'rejected' && outcome.error instanceof DriverError) throw outcome.error;
@@ -269,7 +276,7 @@ export class Run {
       const spentMs = performance.now() - beganMs;
       if (await holds()) return true;
       if (spentMs > ms) return false;
-      await this.sleep(Math.min(500, 20 + spentMs / 10));
+      await this.sleep(durations.calls.pollPauseMs(spentMs));
     }
   }
 

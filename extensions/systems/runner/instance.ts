@@ -31,7 +31,7 @@ export interface Played extends Observations {
   readonly logs?: readonly ProgramLog[];
 }
 
-/** How scenarios are played. The first scenario on a system sets all but the last two for the others. */
+/** How scenarios are played. The first scenario on a system sets all but the last three for the others. */
 export interface PlayOptions {
   /** The ids of the properties that were selected and are promised. */
   readonly checked: readonly string[];
@@ -41,6 +41,8 @@ export interface PlayOptions {
   readonly slack: number;
   /** Whether a system that is slow to start may play further scenarios after it has lost writes. */
   readonly outlastsLoss?: boolean;
+  /** Whether the scenario fills a row of the table, and goes on for that after it has failed. */
+  readonly isMeasurement?: boolean | undefined;
   isOver(): boolean;
 }
 
@@ -69,7 +71,7 @@ async function watching<T>(isOver: () => boolean, end: () => void, work: () => P
 /** The scope ends the processes of a driver whose `close` fails or is slow: its clients may wait for a frozen node. */
 async function closeDriver(driver: unknown, scope: Scope, ms = durations.runner.closeMs): Promise<string | undefined> {
   const close: unknown = typeof driver === 'object' && driver !== null && Reflect.get(driver, 'close');
-  const timer = setTimeout(() => scope.close(), Math.min(ms, durations.runner.closeMs) / 4);
+  const timer = setTimeout(() => scope.close(), durations.runner.beforeKillMs(Math.min(ms, durations.runner.closeMs)));
   const outcome = await within(ms, () => typeof close === 'function' && close.call(driver));
   clearTimeout(timer);
   await scope.close();
@@ -138,6 +140,7 @@ export class Instance {
   async play(scenario: SystemScenario, options: PlayOptions): Promise<Played> {
     this.#attached ??= this.#attach(options);
     const { run, session } = this.#attached;
+    run.isMeasuring = options.isMeasurement === true;
     const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
     const isOver = (): boolean => {
       this.#recordExits(run);
@@ -162,9 +165,7 @@ export class Instance {
   close(): Promise<string | undefined> {
     this.#isHealthy = false;
     this.afterwards ??= this.#attached?.run.close();
-    const { settleMs } = this.driver;
-    // A system that is slow to start, such as one in many containers, is also slow to remove.
-    const limitMs = Math.max(1000, Math.min(durations.runner.closeMs, 2 * settleMs), settleMs, 2 * this.startMs);
+    const limitMs = durations.runner.removalMs(this.driver.settleMs, this.startMs);
     this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
     return this.#closing;
   }
@@ -185,7 +186,7 @@ export class Instance {
     await session.begin?.();
     for (const [nth, step] of steps.entries()) {
       await run.sleep(0);
-      if (run.isFailing) break;
+      if (run.isFailing && !session.isWanted?.(nth)) break;
       run.record({ type: 'step', step: nth, text: session.describe?.(step) ?? this.kind.describe(step) });
       await session.apply(step);
     }

@@ -10,15 +10,15 @@ import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { START_LOG } from '../../../reports/logs.ts';
 import { clip } from '../../../reports/text.ts';
 import { inert } from '../../../reports/wrapping.ts';
+import { durations } from '../../host/durations.ts';
 import type { Scope } from '../../host/processes/scope.ts';
 import { within } from '../history/run.ts';
 
-const READ_MS = 10_000;
 const most = { lines: 200, characters: 50_000, searched: 40, quoted: 300, servers: 2 };
 
 /** The end of each log that is not empty. Logs that cannot be read must not cost a finding, so they are left out. */
 export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
-  const outcome = await within(READ_MS, () => scope.logs());
+  const outcome = await within(durations.runner.readLogsMs, () => scope.logs());
   return (outcome.is === 'answered' ? outcome.value : []).flatMap(({ name, text }) => {
     const tail = scope.redact(text).slice(-most.characters).trimEnd().split('\n').slice(-most.lines).join('\n');
     return tail === '' ? [] : { name: scope.redact(name), text: tail };

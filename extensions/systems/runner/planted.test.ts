@@ -71,11 +71,13 @@ const invented: Places = (history) =>
     .map((read) => () => void read.items.add('k1=never written'));
 
 const calledFailed: Places = (history) =>
-  olderIds(history).map(
-    ({ answer }) =>
-      () =>
-        void Object.assign(answer, { value: 'failed' }),
-  );
+  olderIds(history)
+    .filter((write) => !history.endsWait(write))
+    .map(
+      ({ answer }) =>
+        () =>
+          void Object.assign(answer, { value: 'failed' }),
+    );
 
 const acknowledgedAlone: Places = (history) =>
   history

@@ -29,7 +29,7 @@ export interface Recording {
 }
 
 /** How a scenario is run. */
-export type Playing = Pick<RunOptions, 'purpose' | 'isOver' | 'run'>;
+export type Playing = Pick<RunOptions, 'purpose' | 'isOver' | 'run' | 'isMeasurement'>;
 
 /** A result without steps. */
 export function unplayed(obstacle: string, seen: Observations = noObservations()): Played {
@@ -90,6 +90,7 @@ export class RecordedSystem {
       out: files.place.out,
       isOver: playing.isOver,
       slack: slackFor(playing.purpose),
+      isMeasurement: playing.isMeasurement,
       outlastsLoss: playing.purpose === 'search',
     };
     const played = await this.instance.play(scenario, options).catch((error: unknown) => {

@@ -8,6 +8,7 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import type { Check } from '../../../adapters/check.ts';
 import type { Checked, RunSummary } from '../../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
+import { durations } from '../../host/durations.ts';
 import { InvalidDriver } from '../drivers/validate.ts';
 import { withoutMethods } from '../drivers/wrappers.ts';
 import { HistoryFiles, type HistoryPlace } from '../history/files.ts';
@@ -27,7 +28,7 @@ import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed }
 import { UncaughtErrors } from './uncaught.ts';
 
 /** The time limit unless the user sets one. It drops only extra scenarios. */
-export const USUAL_TIME_MS = 900_000;
+export const USUAL_TIME_MS = durations.runner.usualTimeMs;
 
 /** The first `open` of a driver has thrown or hung. */
 export class OpenFailure extends TargetError {}

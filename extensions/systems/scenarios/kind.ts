@@ -35,6 +35,8 @@ export interface Session<S extends Step> {
   begin?(): Promise<void>;
   /** The step in words, with the names of its nodes. */
   describe?(step: S): string;
+  /** Whether the step with this index is taken although the scenario will fail. */
+  isWanted?(step: number): boolean;
   apply(step: S): Promise<void>;
   /** Ends all faults, waits for health and makes the final checks. Called after opening and after each scenario. */
   heal(): Promise<void>;

@@ -75,7 +75,7 @@ describe('a run that is short of time', () => {
   }
 
   test('has met every fault, and says how far it has come', async () => {
-    const { verdictLine, record } = await reportAfter(150_000);
+    const { verdictLine, record } = await reportAfter(200_000);
     expect(record.result.totals?.faults.map(({ name }) => name).sort()).toEqual(
       record.faults?.map(({ name }) => name).sort(),
     );
@@ -85,7 +85,7 @@ describe('a run that is short of time', () => {
   });
 
   test('conforms without its extra scenarios, and says so', { tags: 'long' }, async () => {
-    const { verdict, notTried } = await reportAfter(330_000);
+    const { verdict, notTried } = await reportAfter(640_000);
     expect([verdict, notTried[0]]).toEqual([
       'conforms',
       expect.stringMatching(/^\d+ extra scenarios, since the run ended first/),

@@ -1,23 +1,28 @@
 /** The fixed scenarios that measure what a fault costs: the loss of the leader's machine, and those that test a budget. */
 
-import { allowanceFor } from './driver/budget.ts';
+import { durations } from '../../host/durations.ts';
+import { allowanceFor, MACHINE_LOSS } from './driver/budget.ts';
 import { asReplicated, replicationOf } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
-import type { Action, Fault } from './faults/fault.ts';
+import type { Fault } from './faults/fault.ts';
+import { faultIn } from './faults/steps.ts';
 import { stepsOf, wasInForce } from './goals/goals.ts';
-import { heal, hold, rolesOf, type StoreGoal, scenario, start, stop, write, writers } from './goals/shorthands.ts';
+import {
+  awaitAnswer,
+  findWorstLoss,
+  hold,
+  rolesOf,
+  type StoreGoal,
+  scenario,
+  start,
+  stop,
+  wait,
+  write,
+  writers,
+} from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
-import { LONGEST_WAIT_MS, type StoreStep } from './goals/step.ts';
-import { isLeaderless, longestOutageMs, toleratedOutages } from './state/quorum.ts';
-
-/** On the loopback a replica never lags, so the leader's links are first cut for this long. */
-const LAG_MS = 1000;
-
-/**
- * How long the load runs before each try of a fault, in budgets. A store that syncs too seldom is caught only late in
- * its period, whose length the kit does not know.
- */
-const LOAD_BEFORE = [1.1, 1.3, 1.6, 1.2, 2.1, 1.45];
+import type { StoreStep } from './goals/step.ts';
+import { isLeaderless, toleratedOutages } from './state/quorum.ts';
 
 /** The leader is taken away, and the kit counts what would be gone if it never came back. */
 export function machineLossGoals(driver: Store, offered: readonly Fault[]): readonly StoreGoal[] {
@@ -28,51 +33,72 @@ export function machineLossGoals(driver: Store, offered: readonly Fault[]): read
   // which outside voters would share the leader's machine, so those must come back.
   const voters = replicated.outsideVoters ? [stepsOf('reconnect')('leader')] : [];
   const outage = canCut
-    ? [stepsOf('partition')('leader'), hold(driver, LAG_MS), stop('leader'), ...voters]
+    ? [stepsOf('partition')('leader'), hold(driver, durations.table.withoutLinkMs), stop('leader'), ...voters]
     : [stop('leader')];
-  const failover = replicated.fixedLeader === undefined ? [write] : [];
-  const scenarios = scenario("the leader's machine is lost", writers, ...outage, ...failover, { do: 'countSurvivors' });
+  const failover = replicated.fixedLeader === undefined ? [write, awaitAnswer] : [];
+  const scenarios = scenario(
+    "the leader's machine is lost",
+    writers,
+    ...outage,
+    ...failover,
+    { do: 'countSurvivors' },
+    findWorstLoss,
+  );
   return [{ properties: ['DU-1', 'WQ-12'], situation: situations.leaderCrashed, isOptional: true, scenarios }];
-}
-
-function waitFor(ms: number): StoreStep {
-  return { do: 'wait', ms: Math.min(Math.ceil(ms), LONGEST_WAIT_MS) };
-}
-
-function stepsBeyond(lostMs: number, { reach }: Fault, action: Action, driver: Store): readonly StoreStep[] {
-  const hit = stepsOf(action.name)(...(reach === 'all' ? rolesOf(driver) : ['leader']));
-  if (action.endedBy === 'start') return LOAD_BEFORE.flatMap((budgets) => [waitFor(budgets * lostMs), hit, heal]);
-  // A node that goes on running may acknowledge writes for as long as its fault lasts, and the others need time to replace it.
-  const electionMs = reach === 'all' ? 0 : longestOutageMs(driver);
-  return [waitFor(1.1 * lostMs), hit, write, waitFor(Math.max(1.2 * lostMs, electionMs))];
 }
 
 /** A follower that has missed more than the budget allows must not take over. */
 function staleSuccessor(driver: Store): readonly StoreGoal[] {
   const { lostMs = 0 } = allowanceFor(driver.budget, 'crash');
   if (lostMs === 0 || replicationOf(driver).fixedLeader !== undefined || toleratedOutages(driver) === 0) return [];
-  const steps = [stop('follower1'), write, waitFor(2.5 * lostMs), stop('leader'), start('follower1'), write];
-  const scenarios = scenario(
-    'the leader crashes while a follower is behind by more than the budget',
-    writers,
-    ...steps,
-  );
+  const behind = [stop('follower1'), write, wait(durations.table.beyondMs(lostMs))];
+  const name = 'the leader crashes while a follower is behind by more than the budget';
+  const scenarios = scenario(name, writers, ...behind, stop('leader'), start('follower1'), write, awaitAnswer);
   return [{ properties: ['DU-1'], situation: situations.leaderCrashed, scenarios }];
 }
 
-/** The other scenarios are shorter than most budgets, so that all which they could lose would be within one. */
+/** The table's own scenarios test the budgets of the faults that last, so those run only on request. */
+function beyondBudget({ name, reach, actions: [action] }: Fault, driver: Store): readonly StoreGoal[] {
+  const { lostMs = 0 } = allowanceFor(driver.budget, name);
+  if (lostMs === 0 || action === undefined || (reach !== 'all' && driver.nodes.length === 1 && action.endedBy))
+    return [];
+  const isShutdown = name === 'rolling-restart';
+  if (action.endedBy === undefined && !isShutdown) return [];
+  const hit = stepsOf(action.name)(...(reach === 'all' ? rolesOf(driver) : ['leader']));
+  const scenarios = scenario(
+    `${name} after more writes than the budget covers`,
+    writers,
+    hit,
+    awaitAnswer,
+    findWorstLoss,
+  );
+  return [{ properties: ['DU-1'], situation: wasInForce(name), scenarios, ...(!isShutdown && { isOnRequest: true }) }];
+}
+
+/** The goals that only a store with a budget has. */
 export function budgetGoals(driver: Store, offered: readonly Fault[]): readonly StoreGoal[] {
-  const ofFaults = offered.flatMap((fault) => {
-    const {
-      name,
-      reach,
-      actions: [action],
-    } = fault;
-    const { lostMs = 0 } = allowanceFor(driver.budget, name);
-    if (lostMs === 0 || action?.endedBy === undefined || (reach !== 'all' && driver.nodes.length === 1)) return [];
-    const steps = stepsBeyond(lostMs, fault, action, driver);
-    const scenarios = scenario(`${name} after more writes than the budget covers`, writers, ...steps);
-    return { properties: ['DU-1'], situation: wasInForce(name), scenarios };
+  return [...offered.flatMap((fault) => beyondBudget(fault, driver)), ...staleSuccessor(driver)];
+}
+
+/** The name under which a budget knows the fault of a scenario. Without `readNode`, the loss of a fixed leader cannot be counted. */
+function budgetedFault(steps: readonly StoreStep[], driver: Store): string | undefined {
+  const measured = steps.slice(0, steps.indexOf(findWorstLoss) + 1);
+  if (!measured.some((step) => step.do === 'countSurvivors')) return faultIn(measured)?.name;
+  return canCountSurvivors(driver) ? MACHINE_LOSS : undefined;
+}
+
+/** Whether the kit can see what is left without the leader. */
+export function canCountSurvivors(driver: Store): boolean {
+  return (
+    driver.readNode !== undefined || (replicationOf(driver).fixedLeader === undefined && toleratedOutages(driver) > 0)
+  );
+}
+
+/** A budget counts as kept only where an upper bound is known, so each measurement of a fault that may lose must find one. */
+export function boundGoals(goals: readonly StoreGoal[], driver: Store): readonly StoreGoal[] {
+  return goals.flatMap(({ scenarios: [first], isOnRequest, isExtra }) => {
+    const fault = first && !isOnRequest && !isExtra ? budgetedFault(first.steps, driver) : undefined;
+    if (first === undefined || fault === undefined || !allowanceFor(driver.budget, fault).lostMs) return [];
+    return { properties: ['DU-1'], situation: situations.lossIsBounded, scenarios: [first] };
   });
-  return [...ofFaults, ...staleSuccessor(driver)];
 }

@@ -48,9 +48,9 @@ describe('the table', () => {
     const open = () => asynchronousStore({ ...withVoters, failoverMs: 15_000 });
     const result = await check(open, { scenarios: ['machine'], timeLimitMs: 12_000 });
     expect(row(result, "the leader's machine")).toEqual([
-      'not measured',
+      'unknown: the scenario ended first',
       expect.stringMatching(/^at least/),
-      'not measured',
+      'unknown',
     ]);
   });
 
@@ -79,7 +79,7 @@ describe('the scenarios of the table', () => {
   });
 
   test('run first, and may use the time that shrinking would get', long, async () => {
-    const result = await check(() => asynchronousStore(lossy), { timeLimitMs: 100_000 });
+    const result = await check(() => asynchronousStore(lossy), { timeLimitMs: 600_000 });
     expect(namesIn(result).slice(0, 2)).toEqual(tableScenarios.slice(0, 2));
     expect(row(result, 'a follower crashed')?.[0]).toBe('none');
   });

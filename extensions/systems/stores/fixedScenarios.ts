@@ -1,10 +1,11 @@
 /** Puts the fixed scenarios of a store in order: those of its faults, of its checks, of its membership, and the grid. */
 
 import { offeredBy } from '../scenarios/faultSelection.ts';
-import { budgetGoals, machineLossGoals } from './costScenarios.ts';
+import { boundGoals, budgetGoals, machineLossGoals } from './costScenarios.ts';
 import { asSharded } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
 import { crash } from './faults/crash.ts';
+import type { Fault } from './faults/fault.ts';
 import { faultsFor } from './faults/index.ts';
 import { extra } from './goals/goals.ts';
 import { lostDiskGoals, stayIdle } from './goals/placementScenarios.ts';
@@ -42,12 +43,13 @@ function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
 
 /** All goals in the order of their importance, given those of the checks. */
 export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
-  return withTableRows(inOrder(driver, ofChecks), driver);
+  const offered = offeredBy(driver, faultsFor(asSharded(driver) !== undefined));
+  const goals = withTableRows(inOrder(driver, offered, ofChecks), [...new Set([crash, ...offered])], driver);
+  return [...goals, ...boundGoals(goals, driver)];
 }
 
-function inOrder(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
+function inOrder(driver: Store, offered: readonly Fault[], ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
   const sharded = asSharded(driver);
-  const offered = offeredBy(driver, faultsFor(sharded !== undefined));
   const ofFaults = offered.map((fault) => fault.goals?.(driver) ?? []);
   const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
   const further = ofFaults.flatMap((own) => own.slice(1));

@@ -4,6 +4,7 @@
  */
 
 import type { SubjectName } from '../../../model/subjects.ts';
+import { durations } from '../../host/durations.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { targets } from './checks/hits.ts';
 import { placementAndQuorumChecks, placementChecks, plainChecks, quorumChecks } from './checks/index.ts';
@@ -47,8 +48,7 @@ export const plain = {
   checks: countedFor([], plainChecks),
   mainSubject: 'quorum',
   faults: faultsFor(false),
-  // Each failure costs a new cluster and a long wait for what is missing, and cannot change the verdict any more.
-  afterViolationMs: 270_000,
+  afterViolationMs: durations.runner.afterViolationMs,
   generatedShare: 0.25,
   dispensable,
   problems: problemsOf,

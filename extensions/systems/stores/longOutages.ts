@@ -3,11 +3,14 @@
  * They mostly wait, so they cost little beside the scenarios on other clusters.
  */
 
+import { durations } from '../../host/durations.ts';
 import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import { stepsOf, wasInForce } from './goals/goals.ts';
 import {
+  awaitAnswer,
+  findWorstLoss,
   followersOf,
   heal,
   restart,
@@ -36,9 +39,6 @@ const absences = new Map([
 /** One scenario of each fault has much to catch up. The other outages need only the time. */
 const fewerWrites = [{ do: 'outlast', writes: 2000 }, write] as const;
 
-/** How long after its start a node may be amid its copy, for a driver that cannot tell. */
-const GUESSES_MS = [100, 400, 1500];
-
 /** A majority that leaves too few nodes for a quorum, as far as it can while it spares the leader. */
 function mostOf(driver: Store): readonly NodeRef[] {
   const { length } = driver.nodes;
@@ -53,7 +53,8 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const goal = (who: string, ...steps: readonly StoreStep[]): StoreGoal => ({
     properties,
     situation: wasInForce(name),
-    isExtra: true,
+    // The table's row on a follower comes from its long outage.
+    ...(steps.includes(findWorstLoss) ? { isOptional: true } : { isExtra: true }),
     scenarios: scenario(`${who} ${state} for long`, writers, ...steps),
   });
   const replicated = asReplicated(driver);
@@ -62,8 +63,10 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const [first = 'follower1', second] = isLeaderless(driver) ? rolesOf(driver).toReversed() : followersOf(driver);
   // Beside a node that hangs, a stall counts only if it comes again with another node.
   const needsSecond = name !== 'crash' && replicated !== undefined && replicated.fixedLeader === undefined;
-  const again = needsSecond && second !== undefined ? [heal, hit(second), ...fewerWrites] : [];
-  const one = [oldKeys, hit(first), { do: 'outlast' } as const, write, ...again];
+  const again = needsSecond && second !== undefined ? [heal, writers, hit(second), ...fewerWrites] : [];
+  const isMeasured = !isLeaderless(driver) && name !== 'crash';
+  const ending = isMeasured ? [awaitAnswer, write, findWorstLoss] : [write];
+  const one = [oldKeys, hit(first), { do: 'outlast' } as const, ...ending, ...again];
   // A leader that is cut off may go on alone after a while. What it has then acknowledged is missing once it has crashed.
   const leader = [hit('leader'), ...fewerWrites, ...(name === 'partition' ? [stop('leader'), write] : [])];
   const most = mostOf(driver);
@@ -86,7 +89,7 @@ function copyGoals(driver: Replicated, offered: readonly Fault[]): readonly Stor
   ];
   const goal = (who: string, node: NodeRef, outage: readonly StoreStep[]): StoreGoal => {
     const hits = faultsOn(node).flatMap((steps, nth): readonly StoreStep[] => [
-      { do: 'awaitCopy', node: 'follower1', ms: GUESSES_MS[nth] ?? 0 },
+      { do: 'awaitCopy', node: 'follower1', ms: durations.outages.amidCopyMs[nth] ?? 0 },
       ...steps,
     ]);
     const steps = [writers, oldKeys, stop('follower1'), ...outage, start('follower1'), ...hits];

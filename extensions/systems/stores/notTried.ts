@@ -2,6 +2,7 @@
 
 import { seconds } from '../history/run.ts';
 import { adviceFor } from '../scenarios/advice.ts';
+import { canCountSurvivors } from './costScenarios.ts';
 import { mayLose } from './driver/budget.ts';
 import { asReplicated, asSharded } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
@@ -17,6 +18,9 @@ function withQuorum(driver: Replicated): readonly string[] {
     ...(hasFailover
       ? ['judging a stall beside one frozen or cut-off node that does not come again with another node']
       : ['whether a follower keeps its copy through a crash or a power loss, since the fixed leader refills it']),
+    ...(mayLose(driver.budget) && !canCountSurvivors(driver)
+      ? [`the budget for the loss of the leader's machine (${adviceFor(['readNode'], driver)})`]
+      : []),
     ...(driver.compact ? [] : [`catching up after the log was discarded (${adviceFor(['compact'], driver)})`]),
     ...(driver.dynamicQuorum === undefined && isDynamic(driver)
       ? ['demanding writes before all nodes are back from a lost quorum (declare dynamicQuorum: false)']

@@ -1,5 +1,6 @@
 /** Plays the steps that steer by a store's placement, such as the crash of a node that receives a copy. */
 
+import { durations } from '../../host/durations.ts';
 import { type Run, Stopped } from '../history/run.ts';
 import type { PlacementCluster } from './cluster/placementCluster.ts';
 import type { Sharded } from './driver/sharded.ts';
@@ -71,9 +72,15 @@ export class PlacementSteps {
     // The empty node may not have joined yet. The wait is brief, since other copies may hold the slots of its sources.
     const isFilling = (): boolean => layout.running.some(({ to }) => to === layout.empty?.node);
     if (lost === undefined)
-      await liveness.until(() => isFilling() || layout.running.length === 0, this.run.settleMs / 6);
-    await liveness.until(() => false, 2 * layout.overlapMs);
-    await liveness.until(() => layout.steady.length === layout.running.length, 2 * layout.overlapMs);
+      await liveness.until(
+        () => isFilling() || layout.running.length === 0,
+        durations.placement.joinMs(this.run.settleMs),
+      );
+    await liveness.until(() => false, durations.placement.watchMs(layout.overlapMs));
+    await liveness.until(
+      () => layout.steady.length === layout.running.length,
+      durations.placement.watchMs(layout.overlapMs),
+    );
   }
 
   #areCopiesDue(): boolean {

@@ -3,11 +3,13 @@
  * judges nothing: the checkers in `checks/` do that from the recorded history.
  */
 
+import { durations } from '../../host/durations.ts';
 import type { Violation } from '../history/checker.ts';
 import type { Run } from '../history/run.ts';
 import type { Session } from '../scenarios/kind.ts';
 import { Cluster } from './cluster/cluster.ts';
 import { Liveness } from './cluster/liveness.ts';
+import { Measuring } from './cluster/measuring.ts';
 import { PlacementCluster } from './cluster/placementCluster.ts';
 import { asReplicated, asSharded, quorumOf, replicationOf } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
@@ -30,7 +32,10 @@ export class StoreSession implements Session<StoreStep> {
   readonly #cluster: Cluster;
   readonly #placement: PlacementSteps | undefined;
   readonly #rehearsal: RehearsalSteps;
+  readonly #measuring: Measuring;
   readonly #rest: Rest;
+  /** The steps since the cluster last came to rest, which `findWorstLoss` repeats. */
+  #steps: StoreStep[] = [];
 
   constructor(
     private readonly driver: Store,
@@ -41,12 +46,14 @@ export class StoreSession implements Session<StoreStep> {
     this.#cluster = this.#placement?.cluster ?? new Cluster(driver, run, faults, Liveness);
     const look = async () => this.#placement?.cluster.liveness.poll();
     this.#rehearsal = new RehearsalSteps(driver, run, this.#cluster, look);
+    this.#measuring = new Measuring(run, this.#cluster);
     this.#rest = run.view(Rest);
   }
 
   begin(): Promise<void> {
     if (this.#placement) this.#placement.cluster.staysIdle = false;
     this.#cluster.nodes.lastStarted = [];
+    this.#steps = [];
     return this.#cluster.roles.assign();
   }
 
@@ -56,7 +63,17 @@ export class StoreSession implements Session<StoreStep> {
     return destination === undefined ? words : `${words}, ${destination}`;
   }
 
+  isWanted(step: number): boolean {
+    return this.#measuring.isWanted(step);
+  }
+
   async apply(step: StoreStep): Promise<void> {
+    await this.#take(step);
+    if (step.do === 'findWorstLoss' || step.do === 'heal') this.#steps = [];
+    else this.#steps.push(step);
+  }
+
+  async #take(step: StoreStep): Promise<void> {
     const cluster = this.#cluster;
     if (isRehearsalStep(step)) return this.#rehearsal.apply(step);
     if ('nodes' in step) return this.#inject(step);
@@ -68,7 +85,11 @@ export class StoreSession implements Session<StoreStep> {
       case 'startWriters':
         return cluster.startLoad();
       case 'wait':
-        return step.untilFailover ? cluster.roles.awaitSuccessor(step.ms) : this.run.sleep(step.ms);
+        return step.untilFailover ? cluster.roles.awaitSuccessor(step.ms) : cluster.letTimePass(step.ms);
+      case 'awaitAnswer':
+        return this.#measuring.awaitAnswer();
+      case 'findWorstLoss':
+        return this.#measuring.findWorstLoss(this.#steps, (each) => this.#take(each));
       case 'outlast':
         return cluster.outlast(step.writes ?? LONG_OUTAGE_WRITES);
       case 'writeOldKeys':
@@ -121,7 +142,10 @@ export class StoreSession implements Session<StoreStep> {
 
   async #inject(step: FaultStep): Promise<void> {
     const cluster = this.#cluster;
-    const nodes = await cluster.roles.named(step.nodes, cluster.hasQuorum ? this.run.settleMs / 2 : 1);
+    const nodes = await cluster.roles.named(
+      step.nodes,
+      cluster.hasQuorum ? durations.waits.unpromisedMs(this.run.settleMs) : 1,
+    );
     if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
     await cluster.prepareForFault();
     await inject({ ...step, nodes }, cluster);
@@ -148,22 +172,20 @@ export class StoreSession implements Session<StoreStep> {
   async #readBesideStaleNode(): Promise<void> {
     const [{ run, driver }, cluster] = [this, this.#cluster];
     const [{ patienceMs }, returned] = [cluster.liveness, cluster.nodes.running([...cluster.nodes.outages.disturbed])];
-    const ms = driver.freeze ? Math.max(run.settleMs / 8, 2 * patienceMs) : run.settleMs;
+    const ms = driver.freeze ? durations.waits.staleNodeMs(run.settleMs, patienceMs) : run.settleMs;
     const endMs = performance.now() + ms;
     const haveAnswered = async (): Promise<boolean> =>
       driver.readNode === undefined || cluster.readNodes(returned, Math.max(1, endMs - performance.now()));
     await run.waitFor('stale node', haveAnswered, ms);
     // A client may turn to the stale node only once it has given up on the others.
-    await this.#read(4 * patienceMs, longestOutageMs(driver));
+    await this.#read(cluster.liveness.answerMs, longestOutageMs(driver));
     if (cluster.client.values.isOffered) await cluster.client.values.sample(patienceMs);
   }
 
   /** No design survives the loss of a disk beside any other fault, so the cluster is healthy before and after. */
   async #replace(ref: string): Promise<void> {
     const cluster = this.#cluster;
-    const { driver, run } = this;
-    const isPromised = driver.readNode ? run.isChecked('SC-11') : driver.notPromised?.['SC-11'] === undefined;
-    if (!isPromised || cannotRefill(driver) !== undefined) return;
+    if (!cluster.liveness.demands.refill || cannotRefill(this.driver) !== undefined) return;
     await cluster.settle();
     await cluster.awaitRefill();
     const [node] = await cluster.roles.named([ref], 1);
@@ -187,6 +209,10 @@ export class StoreSession implements Session<StoreStep> {
     if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
     await this.#cluster.write();
     if (!this.run.isFailing)
-      await this.run.retry('compact', () => replicationOf(this.driver).compact?.(), 5 * this.run.settleMs);
+      await this.run.retry(
+        'compact',
+        () => replicationOf(this.driver).compact?.(),
+        durations.calls.operatorMs(this.run.settleMs),
+      );
   }
 }

@@ -37,7 +37,7 @@ const losses: readonly [ShardFlaw, nemesis: string, property: string, kind: stri
   ['never syncs', 'power', 'DU-1', 'acknowledged write lost'],
   ['promotes a stale replica', 'power', 'DU-1', 'acknowledged write lost'],
   ['never promotes a replica', 'power', 'DU-1', 'nothing can be read'],
-  ['skips a node that is cut off', 'partition', 'DU-1', 'deleted key is back'],
+  ['skips a node that is cut off', 'partition', 'DU-1', 'acknowledged write lost'],
   ['ignores a full disk', 'disk-full', 'DU-1', 'stale read'],
   ['spreads a damaged file', 'corruption', 'DU-1', 'acknowledged write lost'],
   ['drops a write at shutdown', 'rolling-restart', 'DU-1', 'acknowledged write lost'],

@@ -14,6 +14,7 @@ import {
   type SchemaOf,
   unionOf,
 } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import { lackingFor } from '../scenarios/faultSelection.ts';
 import { asReplicated } from './driver/design.ts';
 import type { Sharded } from './driver/sharded.ts';
@@ -22,14 +23,7 @@ import { faults } from './faults/index.ts';
 import { actionOf, faultCases } from './faults/steps.ts';
 import { placesOf } from './goals/goals.ts';
 import { rolesOf } from './goals/shorthands.ts';
-import {
-  LONGEST_WAIT_MS,
-  movingRoles,
-  type OwnStep,
-  type PlacementStep,
-  type StoreStep,
-  wordsFor,
-} from './goals/step.ts';
+import { movingRoles, type OwnStep, type PlacementStep, type StoreStep, wordsFor } from './goals/step.ts';
 import {
   describeRehearsalStep,
   earlierMoments,
@@ -58,11 +52,22 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   awaitCopy: [
     'Waits until a node receives a full copy or has caught up, or for `ms` if the driver cannot tell.',
-    { node, ms: between(0, LONGEST_WAIT_MS) },
+    { node, ms: between(0, durations.outages.longestWaitMs) },
   ],
   wait: [
     'Lets time pass.',
-    { ms: between(0, LONGEST_WAIT_MS), untilFailover: optional('Ends early once another node leads.', flag) },
+    {
+      ms: between(0, durations.outages.longestWaitMs),
+      untilFailover: optional('Ends early once another node leads.', flag),
+    },
+  ],
+  awaitAnswer: [
+    'Lets the faults last under load until the store has a new leader or serves again, and otherwise for `settleMs`.',
+    {},
+  ],
+  findWorstLoss: [
+    'Ends all faults, counts the lost writes, and repeats the steps since the last `heal` for as long as that may show a greater loss.',
+    {},
   ],
   heal: ['Ends all faults, waits until every node has caught up, and checks the data.', {}],
   replace: ['Ends all faults, gives a follower an empty disk, and waits until it has caught up.', { node }],
@@ -111,6 +116,8 @@ const words = {
   startWriters: 'start concurrent writers',
   heal: 'end all faults, and check',
   outlast: 'write much, and let much time pass',
+  awaitAnswer: 'wait until the store has answered the fault',
+  findWorstLoss: 'end the fault, and repeat it if that may lose more',
   writeOldKeys: 'write thousands of keys',
   addNode: 'add an empty node',
   countCopies: 'count the copies of the acknowledged writes',

@@ -2,7 +2,9 @@
  * Random scenarios by swarm testing: each first draws a few faults, some roles and a size of the cluster, and then uses
  * only those. A bug that needs one fault several times, or that another fault would repair, thus gets its chance.
  */
+
 import * as fc from 'fast-check';
+import { durations } from '../../host/durations.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import type { DrawnScenario } from '../scenarios/kind.ts';
 import { asSharded, replicationOf } from './driver/design.ts';
@@ -43,7 +45,7 @@ function aimsAt(roles: NodeRef[], driver: Store): fc.Arbitrary<NodeRef[]>[] {
 
 function episode(driver: Store, fault: fc.Arbitrary<FaultStep>): fc.Arbitrary<Episode> {
   const only = (...steps: StoreStep[]) => fc.constant(steps);
-  const wait = fc.nat(Math.ceil(Math.min(1000, driver.settleMs / 20))).map((ms): StoreStep[] => [{ do: 'wait', ms }]);
+  const wait = fc.nat(durations.outages.randomWaitMs(driver.settleMs)).map((ms): StoreStep[] => [{ do: 'wait', ms }]);
   const write = only({ do: 'write' });
   const canReplace = replicationOf(driver).replace && canSeeRefill(driver) && driver.nodes.length > 1;
   return fc.record({

@@ -72,6 +72,12 @@ export class EditedHistory {
     );
   }
 
+  /** Whether a write has ended a wait for service. Without it, the history would show a store that never serves. */
+  endsWait({ called, answered }: Sent): boolean {
+    const next = this.events.slice(answered).find((event) => event.type === 'waited');
+    return next?.for === 'service' && next.since < called;
+  }
+
   reads(of: Read['of']): readonly Read[] {
     return [...this.#reads.values()].filter((read) => read.of === of);
   }

@@ -49,9 +49,10 @@ function pagingHint({ held }: Copy): string {
 }
 
 /** The loss that the lists since a line show, if there is one. */
-function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number): Violation | undefined {
+function lossIn(data: Data, since: number, nodes: number, step: number): Violation | undefined {
+  const { sets, gap } = data;
   const losses = sets
-    .map((set) => ({ set, writes: lostIn(set, since, nodes) }))
+    .map((set) => ({ set, writes: lostIn(data, set, since, nodes) }))
     .filter(({ writes }) => writes.length > 0);
   const [first] = losses;
   if (first === undefined) return undefined;
@@ -59,7 +60,10 @@ function lossIn({ sets, gap }: Data, since: number, nodes: number, step: number)
   const read = gap?.writes.some((each) => each === first.writes[0]) ? gap.line : (last?.answered ?? since);
   const all = losses.flatMap(({ writes }) => writes);
   const loss = lossOf(all, read, gap?.step ?? step);
-  return { ...loss, message: loss.message + pagingHint(first.set.copy()) };
+  const held = first.writes.find(({ item }) => item !== undefined);
+  const holders = first.set.nodeCopies(since).flatMap((copy) => (held && copy.shows(held) ? (copy.node ?? []) : []));
+  const remains = held && holders.length > 0 ? `; ${nameOf(held)} is still on ${someOf(holders)}` : '';
+  return { ...loss, message: loss.message + remains + pagingHint(first.set.copy()) };
 }
 
 /** Adds the further writes whose values are absent, unreadable or wrong. */
@@ -168,7 +172,7 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
       if (gap?.line === line)
         context.suspect(gapAs('acknowledged write not read', gap, 'no later read tells whether that is lost'));
       if (event.type !== 'waited') return;
-      if (event.for === 'losses') beyondBudget = budgetText(losses.counted);
+      if (event.for === 'losses') beyondBudget = context.header.driver.budget ? budgetText(losses.counted) : '';
       else if (event.for === 'contents overdue') {
         overdue = line;
         judge(event, false, false);

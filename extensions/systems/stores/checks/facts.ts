@@ -5,6 +5,7 @@
 
 import { grouped, sumOf } from '../../../../model/util/lists.ts';
 import { amount, durationText, figure } from '../../../../reports/cases/figures.ts';
+import { durations } from '../../../host/durations.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent, Waited } from '../../history/events.ts';
 import { faults } from '../faults/index.ts';
@@ -16,9 +17,6 @@ import { asProof } from './proofs.ts';
 
 const writeMethods = new Set(workloads.flatMap((workload) => workload.writeMethods));
 const readMethods = new Set([...workloads.map((workload) => workload.readMethod(undefined)), 'readValue']);
-
-/** A fault without any call has no duration worth telling unless it lasts longer. */
-const MOMENT_MS = 1000;
 
 /** A time in which the same faults were in force. It counts the calls that began in it, and their answers until its end. */
 interface Period {
@@ -53,14 +51,14 @@ function share(done: number, sent: number, noun: string, verb: string): string {
 function sentenceOf({ condition, began, hasLasted, writes, reads }: Period, endMs: number): string {
   const ms = endMs - began.atMs;
   // A node that is restarted at once leaves the calls of that moment no time, so their count would read like an outage.
-  if (!hasLasted && ms < MOMENT_MS && writes.acknowledged === 0) return condition;
+  if (!hasLasted && ms < durations.outages.worthTellingMs && writes.acknowledged === 0) return condition;
   const calls = [
     ...(writes.sent > 0 ? [share(writes.acknowledged, writes.sent, 'write', 'acknowledged')] : []),
     ...(reads.sent > 0 ? [share(reads.answered, reads.sent, 'read', 'answered')] : []),
   ];
   const lasted = `${condition} for ${durationText(ms)}`;
   if (calls.length > 0) return `${lasted}, in which ${calls.join(' and ')}`;
-  return ms < MOMENT_MS ? condition : lasted;
+  return ms < durations.outages.worthTellingMs ? condition : lasted;
 }
 
 class Facts {

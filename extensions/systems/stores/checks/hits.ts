@@ -59,6 +59,7 @@ export class Hits implements View {
     if (event.type === 'fault' && event.edge === 'begins') this.#spread(event);
     else if (event.type === 'fault' || event.type === 'step') this.#count();
     else if (event.type === 'observed' && event.what === 'load') this.#isLoadRecorded = event.value === true;
+    else if (event.type === 'observed' && event.what === 'leader') this.#unsettledAt = 0;
     else if (event.type === 'scenario') {
       this.#loadStep = event.steps.findIndex((step) => step.do === 'startWriters');
       this.#unsettledAt = 0;

@@ -9,6 +9,7 @@ import { placesOf } from '../goals/goals.ts';
 import { busyOutage } from '../goals/placementScenarios.ts';
 import { situations as ofPlacement } from '../goals/placementSituations.ts';
 import {
+  awaitAnswer,
   followersOf,
   freeze,
   patientRead,
@@ -20,11 +21,12 @@ import {
   scenario,
   start,
   stop,
+  wait,
   write,
   writers,
 } from '../goals/shorthands.ts';
 import { answeredBeside, FORMER_LEADER, situations } from '../goals/situations.ts';
-import { LONGEST_WAIT_MS, type NodeRef } from '../goals/step.ts';
+import type { NodeRef } from '../goals/step.ts';
 import { canLoseDisk, isDynamic, mayNeedOperator, toleratedOutages } from '../state/quorum.ts';
 import { durability } from './durability.ts';
 
@@ -38,8 +40,7 @@ function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
 function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Store): StoreGoal['scenarios'] {
   if (driver.readNode === undefined || driver.freeze === undefined) return [];
   const outage = [stop(stale), write, stop(...all.filter((each) => each !== stale)), start(stale)];
-  const wait = { do: 'wait', ms: Math.min(driver.settleMs, LONGEST_WAIT_MS) } as const;
-  return scenario(`${stale} starts alone, and is given time`, ...outage, wait, patientRead);
+  return scenario(`${stale} starts alone, and is given time`, ...outage, wait(driver.settleMs), patientRead);
 }
 
 /** Some nodes answer nobody until they have joined. The restart keeps the write out of the frozen node's sockets. */
@@ -83,6 +84,13 @@ function staleReadGoals(driver: Store): readonly StoreGoal[] {
   );
   if (replicationOf(driver).leader === undefined || driver.freeze === undefined) return ofNodes;
   return [...ofNodes, goal(FORMER_LEADER, leftBehind('leader', rolesOf(driver), driver).toReversed())];
+}
+
+/** A node that has missed writes may promote itself once the lease of the leader has run out. */
+function leftAlone(driver: Store): StoreGoal {
+  const outage = [stop('follower1'), write, stop(...rolesOf(driver)), start('follower1'), awaitAnswer];
+  const scenarios = scenario('a follower that has missed writes is left alone', writers, ...outage, { do: 'read' });
+  return { properties, situation: situations.leaderCrashed, isOptional: true, scenarios };
 }
 
 /** Only the leader may have kept an acknowledged write through a crash. */
@@ -137,6 +145,7 @@ export const keptWrites: StoreCheck = {
     return [
       ...(driver.staleReads ? [] : staleReadGoals(driver)),
       ...(hasFailover ? [withoutTheLeader(driver)] : []),
+      ...(replicated.leader ? [leftAlone(driver)] : []),
       ...(driver.readNode === undefined && driver.replace && canLoseDisk(driver) ? [onlyNewDisks(driver)] : []),
     ];
   },

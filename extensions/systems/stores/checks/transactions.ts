@@ -4,6 +4,7 @@
  */
 
 import { amount } from '../../../../reports/cases/figures.ts';
+import { durations } from '../../../host/durations.ts';
 import type { Checker, Violation } from '../../history/checker.ts';
 import { mayLose } from '../driver/budget.ts';
 import { asReplicated } from '../driver/design.ts';
@@ -121,7 +122,7 @@ function wholenessGoals(driver: Store): readonly StoreGoal[] {
 function updateGoals(driver: Store): readonly StoreGoal[] {
   if (driver.isolation === undefined) return [];
   const goal = { properties: ['TX-2'], situation: situations.contended };
-  const wait = hold(driver, 2000);
+  const wait = hold(driver, durations.load.transactionsMs);
   const canFailOver = asReplicated(driver)?.fixedLeader === undefined && toleratedOutages(driver) > 0;
   const failover = scenario('transactions contend during a failover', contending, stop('leader'), write, wait);
   return [

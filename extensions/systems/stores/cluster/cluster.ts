@@ -3,6 +3,7 @@
  * built. It writes and reads, runs the background load, replaces nodes, forces a failover, and ends all faults.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
@@ -29,16 +30,8 @@ import { Roles } from './roles.ts';
 /** How many writes the load makes before the next step, unless that takes too long. */
 const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000, toWearOut: 5000 };
 
-/** For how long a slow store gets to take the writes of a long outage. */
-const LONG_WRITING_MS = 60_000;
-
 /** So many clients make transactions, so that a fault finds some under way. */
 const TRANSACTING = 4;
-
-/** How often a node is asked whether it receives a full copy, which may take less than a second. */
-const COPY_POLL_MS = 10;
-/** How often it is read meanwhile, in case its copy is over already. */
-const COPY_READ_MS = 1000;
 
 /** What a cluster must know of a fault. */
 export interface EndedFault {
@@ -53,7 +46,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   readonly client: Client;
   readonly roles: Roles;
   readonly liveness: Waiting;
-  protected readonly load: Load;
+  readonly load: Load;
   readonly #probes: Probes;
   /** The node that has got an empty disk since the cluster last came to rest. */
   #emptied: string | undefined;
@@ -63,6 +56,8 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   #mayBeRefilling = false;
   #wasAnyEmptied = false;
   #hasOutlasted = false;
+  /** Whether the faults and the load have been ended, so that only the check of the data is left of the healing. */
+  #isRecovered = false;
 
   /** @param faults all of them, in the order of their list. */
   constructor(
@@ -75,8 +70,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     this.client = new Client(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
     this.liveness = new waits(driver, run, this.client, this.roles);
-    this.load = new Load(this.client, run);
-    this.#probes = new Probes(driver, this.nodes.outages, this.client, () => this.liveness.patienceMs / 2);
+    this.load = new Load(this.client, run, () => (this.hasQuorum ? this.liveness.probeAfterMs : undefined));
+    this.#probes = new Probes(driver, this.nodes.outages, this.client, () =>
+      durations.waits.faultProbeMs(this.liveness.patienceMs),
+    );
     this.client.beforeAcknowledgement = (called) =>
       canReachQuorum(driver, this.nodes.outages, called) ? undefined : this.#probes.expectFaults(called);
   }
@@ -102,26 +99,27 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Starts the load, and lets it come up to speed. */
   async startLoad(): Promise<void> {
-    this.load.start(4 * this.liveness.patienceMs);
+    this.#isRecovered = false;
+    this.load.start(this.liveness.answerMs);
     if (!this.hasQuorum || !(await this.liveness.write())) return;
-    await this.load.advance(WRITES.atLeast, this.run.settleMs / 4);
+    await this.load.advance(WRITES.atLeast, durations.load.firstWritesMs(this.run.settleMs));
     // A store with little data may never have flushed or rotated a file.
     const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
-    await this.load.advance(lacking, Math.min(1000, this.run.settleMs / 10));
+    await this.load.advance(lacking, durations.load.warmUpMs(this.run.settleMs));
   }
 
   /** Lets clients write and read, as far as the faults in force allow. */
   async write(): Promise<void> {
     const { liveness, nodes } = this;
     if (this.hasQuorum) {
-      if (!(await liveness.write())) return liveness.readOnce(liveness.glanceMs);
+      if (!(await liveness.write())) return liveness.readOnce(liveness.refusalMs);
       await this.#probes.expectCrashes();
       // A store without a quorum may have shards, and one write reaches only one of them.
       if (asReplicated(this.driver) === undefined && !this.load.isRunning) await liveness.batch(liveness.patienceMs);
-      await this.load.advance(WRITES.inAStep, liveness.glanceMs);
+      await this.load.advance(WRITES.inAStep, liveness.refusalMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
-      await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.glanceMs)]);
+      await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.refusalMs)]);
       await this.readNodes(nodes.running(), liveness.patienceMs);
     }
   }
@@ -133,17 +131,22 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     if (!load.isRunning) return;
     // Without a quorum the load goes on trying, since a store may give up on its replicas after a while.
     if (!this.hasQuorum || !(await liveness.write())) {
-      await run.until(() => run.isFailing, endMs - performance.now());
+      await load.paced(() => run.until(() => run.isFailing, endMs - performance.now()));
       return;
     }
     const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
     this.#hasOutlasted = true;
-    await load.hurry(writes, Math.min(LONG_WRITING_MS, 3 * longOutageMs(driver)), sets);
-    if (run.isFailing || performance.now() >= endMs) return;
-    // Further writes would cost time and memory, and show nothing new.
-    await load.stop(liveness.patienceMs);
+    await load.hurry(writes, durations.outages.writingMs(longOutageMs(driver)), sets);
+    await load.paced(() => run.until(() => run.isFailing, endMs - performance.now()));
+  }
+
+  /** Lets time pass. The load runs at full speed only towards the end, where a fault may follow. */
+  async letTimePass(ms: number): Promise<void> {
+    const { run, load } = this;
+    const endMs = performance.now() + ms;
+    const slowMs = ms - durations.load.fullSpeedMs;
+    if (slowMs > 0) await load.paced(() => run.sleep(slowMs));
     await run.sleep(endMs - performance.now());
-    await this.startLoad();
   }
 
   /** Writes thousands of keys, which the load then overwrites and deletes before any others. A store without keys gets ids. */
@@ -151,7 +154,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const set = this.client.data.setOf(keys) ?? this.client.data.ids;
     if (!this.hasQuorum) return;
     await this.startLoad();
-    await this.load.hurry(WRITES.ofOldKeys, longOutageMs(this.driver) / 2, [set], 'new key');
+    await this.load.hurry(WRITES.ofOldKeys, durations.outages.oldKeysMs(longOutageMs(this.driver)), [set], 'new key');
   }
 
   /** Starts the load, with clients that make one transaction after the other. */
@@ -177,12 +180,12 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     for (let readMs = performance.now(); performance.now() < endMs && !run.isFailing; ) {
       if (await run.attempt(request, ask, liveness.patienceMs)) return;
       // A read of everything is slow, and must not let the copy pass unseen.
-      if (performance.now() > readMs + COPY_READ_MS) {
+      if (performance.now() > readMs + durations.outages.copyReadMs) {
         readMs = performance.now();
         this.readNodes([node]).catch((error: unknown) => run.stop(error));
       }
       if (newest === undefined || ids.copy(node).shows(newest) || this.nodes.outages.exited.has(node)) return;
-      await run.sleep(COPY_POLL_MS);
+      await run.sleep(durations.outages.copyPollMs);
     }
   }
 
@@ -194,22 +197,40 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Ends all faults and then the load, and reads everything. */
   async heal(): Promise<void> {
+    const { run, liveness, nodes } = this;
+    if (!this.#isRecovered) await this.recover();
+    this.#isRecovered = false;
+    const refilled = this.#emptied === undefined ? [] : [this.#emptied];
+    this.#emptied = undefined;
+    if (!(await liveness.contents(refilled, () => this.countFullCopies(nodes.members)))) run.isReusable = false;
+  }
+
+  /**
+   * The first part of the healing: ends all faults, waits until the store serves, and ends the load.
+   * @param how whether the losses are counted although no budget needs that.
+   */
+  async recover(how?: 'and count'): Promise<void> {
     const { driver, run, liveness, nodes } = this;
     const wasDisturbed = nodes.outages.disturbed.size > 0 || this.#emptied !== undefined;
     await this.endFaults();
     await liveness.serve();
     if (wasDisturbed) this.#levelAtMs = performance.now() + run.settleMs;
     const needsRepair = driver.repair !== undefined && wasDisturbed && (!isLazy(driver) || this.#emptied !== undefined);
-    if (this.load.isRunning && !needsRepair) await liveness.catchUp([...nodes.outages.disturbed], run.settleMs / 8);
+    const isMeasured = how !== undefined || run.isMeasuring;
+    const watched = isMeasured && wasDisturbed ? nodes.members : [...nodes.outages.disturbed];
+    const catchUpMs = isMeasured ? durations.table.stragglerMs(run.settleMs) : durations.waits.catchUpMs(run.settleMs);
+    // The load's own reader may be resting or hang, and the table would count that time for the store.
+    const reading = isMeasured && this.client.read(liveness.answerMs);
+    const isCatchingUp = this.load.isRunning && !needsRepair;
+    await Promise.all([reading, isCatchingUp && liveness.catchUp(watched, catchUpMs)]);
+    await liveness.outlastStall(isMeasured ? run.settleMs : liveness.answerMs);
     const wasLoaded = await this.load.stop(liveness.patienceMs);
     // One write after all others shows which nodes are up to date.
     if (wasLoaded) await liveness.serve();
     if (asReplicated(driver) === undefined) await this.awaitAllShards();
     if (needsRepair) await nodes.repair();
-    await liveness.countLosses();
-    const refilled = this.#emptied === undefined ? [] : [this.#emptied];
-    this.#emptied = undefined;
-    if (!(await liveness.contents(refilled, () => this.countFullCopies(nodes.members)))) run.isReusable = false;
+    await liveness.countLosses(how !== undefined);
+    this.#isRecovered = true;
   }
 
   /** No design survives a further fault before an empty disk is full again. */
@@ -220,6 +241,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Called before each step of a fault. */
   prepareForFault(): Promise<void> {
+    this.#isRecovered = false;
     return this.awaitRefill();
   }
 
@@ -263,7 +285,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Every shard has to take writes again. Says whether a whole batch was acknowledged. */
   protected awaitAllShards(): Promise<boolean> {
-    return this.run.waitFor('batch', () => this.liveness.batch(this.run.settleMs / 4));
+    return this.run.waitFor('batch', () => this.liveness.batch(durations.waits.slowCallMs(this.run.settleMs)));
   }
 
   protected async comeToRest(): Promise<void> {
@@ -279,14 +301,14 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const { driver, nodes, run, liveness } = this;
     const damaged = nodes.outages.nodes('damaged');
     if (replicationOf(driver).leader && !isDynamic(driver) && !isLazy(driver) && nodes.outages.exited.size === 0) {
-      const leader = await this.roles.leader(4 * liveness.patienceMs);
+      const leader = await this.roles.leader(liveness.answerMs);
       const healthy = nodes.without(['damaged']).filter((node) => node === leader);
       await nodes.stop(healthy);
       await this.write();
       await nodes.start(healthy);
-      await liveness.catchUp(healthy, run.settleMs / 8);
+      await liveness.catchUp(healthy, durations.waits.catchUpMs(run.settleMs));
     }
-    await liveness.catchUp(damaged, run.settleMs / 8);
+    await liveness.catchUp(damaged, durations.waits.catchUpMs(run.settleMs));
     // A client that takes the nodes in turn thus asks each of them.
     for (const _ of nodes.members) await liveness.read();
   }
@@ -316,7 +338,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     this.#wasAnyEmptied = true;
     await this.nodes.replace(node);
     this.#emptied = node;
-    await this.liveness.readOnce(this.liveness.glanceMs);
+    await this.liveness.readOnce(this.liveness.refusalMs);
     await this.settle();
     this.#mayBeRefilling = !canSeeRefill(this.driver);
     await this.nodes.syncDisks([node]);
@@ -334,8 +356,8 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     if (driver.fullCopies === undefined || run.isFailing) return;
     const countOn = (node: string) => {
       const request = { method: 'fullCopies', node, kept: (value: number) => ({ value }) };
-      // Without CL-1 the count only describes a catch-up, and no verdict waits for it.
-      return run.isChecked('CL-1')
+      // A count that only describes a catch-up is not worth waiting for.
+      return this.liveness.demands.countOfCopies
         ? run.retry(request, () => count(node))
         : run.attempt(request, () => count(node), this.liveness.patienceMs);
     };
@@ -345,7 +367,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   /** The client of a store without a leader may first try the nodes that are down, and a write to those proves nothing. */
   async #writeWithoutQuorum(): Promise<void> {
     const tries = isLeaderless(this.driver) ? this.nodes.members.length : 1;
-    for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.glanceMs);
+    for (let tried = 0; tried < tries; tried += 1) await this.client.write(this.liveness.refusalMs);
   }
 
   async #giveUpReplacing(): Promise<never> {

@@ -3,13 +3,16 @@
  * nodes, or until a deadline passes. The waits are recorded in the history, where the checkers judge them.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import { lostIn } from '../state/copies.ts';
-import type { Copy, Dataset } from '../state/dataset.ts';
+import type { Dataset } from '../state/dataset.ts';
+import { hasLostNewest, isLevel, showsNewest } from '../state/level.ts';
 import { Losses } from '../state/losses.ts';
 import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
+import { Rounds } from '../state/rounds.ts';
+import { SURVIVORS_READ } from '../state/survivors.ts';
 import type { Client } from './client.ts';
 import type { Roles } from './roles.ts';
 import { Waits } from './waits.ts';
@@ -30,11 +33,15 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
 
   /** Writes until one write is acknowledged, for as long as the faults in force give reason to. Says whether one was. */
   async write(): Promise<boolean> {
-    const [{ driver, run }, outages, writes] = [this, this.outages, this.writing()];
+    const { driver, run, outages } = this;
+    const writes = this.writing();
     if (outages.isFaultless) return this.serve().then(() => true);
-    if (outlook(driver, outages) === 'may' || driver.notPromised?.['WQ-12'] !== undefined) {
-      const tries = async (ms: number) => (await writes(ms)) || this.#isBeyondHope;
-      return (await run.until(this.patient(tries), run.settleMs / (outages.isInDoubt ? 4 : 2))) && !this.#isBeyondHope;
+    if (outlook(driver, outages) === 'may' || !this.demands.writesUnderFaults) {
+      const tries = async (ms: number) => (await writes(ms)) || this.#haveTooManyExited;
+      const ms = outages.isInDoubt
+        ? durations.waits.doubtfulWriteMs(run.settleMs)
+        : durations.waits.unpromisedMs(run.settleMs);
+      return (await run.until(this.patient(tries), ms)) && !this.#haveTooManyExited;
     }
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.#askForLeaderIfStuck(spentMs);
@@ -48,10 +55,12 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     const [{ client, run }, endMs] = [this, performance.now() + ms];
     const length = WRITES_PER_NODE * this.outages.members.length;
     const send = (set: Dataset) =>
-      Promise.all(Array.from({ length }, () => client.write(Math.min(ms, run.settleMs / 4), set)));
+      Promise.all(
+        Array.from({ length }, () => client.write(Math.min(ms, durations.waits.slowCallMs(run.settleMs)), set)),
+      );
     const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
     const works = async () => (await Promise.all(sets.map(send)))[0]?.every((answer) => answer === 'ok') === true;
-    for (let pauseMs = ms / 64; ; pauseMs *= 2) {
+    for (let pauseMs = durations.waits.firstBatchPauseMs(ms); ; pauseMs *= 2) {
       // A client may avoid a dead node only just after a call to it has failed.
       const [since, isWhole] = [run.line, (await works()) || (performance.now() < endMs && (await works()))];
       if (isWhole) run.observe('batch', since);
@@ -63,7 +72,8 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   /** Reads as the application does: until there is an answer if the faults in force allow one, and otherwise once. */
   async read(): Promise<void> {
     const { client, run } = this;
-    if (!mustAnswerReads(this.driver, this.outages) || !run.isChecked('RD-1')) return this.readOnce(this.patienceMs);
+    if (!mustAnswerReads(this.driver, this.outages) || !this.demands.readsUnderFaults)
+      return this.readOnce(this.patienceMs);
     const since = run.line;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.#askForLeaderIfStuck(spentMs);
@@ -85,7 +95,8 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   /** A driver that cannot name a reachable leader may be stuck on a node that hangs, which the checks must know. */
   async #askForLeaderIfStuck(spentMs: number): Promise<void> {
     const unreachable = [...this.outages.nodes('frozen'), ...cutOff(this.driver, this.outages)];
-    if (spentMs > this.run.settleMs / 2 && unreachable.length > 0) await this.roles.leader(4 * this.patienceMs);
+    const isStuck = spentMs > durations.waits.unpromisedMs(this.run.settleMs) && unreachable.length > 0;
+    if (isStuck) await this.roles.leader(this.answerMs);
   }
 
   /**
@@ -95,12 +106,15 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   async serve(): Promise<void> {
     const { run, client } = this;
     const driver = replicationOf(this.driver);
-    if (driver.restoreQuorum && !(await run.until(this.patient(this.writing()), run.settleMs / 3)))
-      await run.call('restoreQuorum', () => driver.restoreQuorum?.(), 5 * run.settleMs);
+    if (
+      driver.restoreQuorum &&
+      !(await run.until(this.patient(this.writing()), durations.waits.beforeOperatorMs(run.settleMs)))
+    )
+      await run.call('restoreQuorum', () => driver.restoreQuorum?.(), durations.calls.operatorMs(run.settleMs));
     const [since, writes] = [run.line, this.writing()];
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       if (await writes(ms)) return true;
-      const isOver = this.#isBeyondHope && spentMs > run.settleMs / 10;
+      const isOver = this.#haveTooManyExited && spentMs > durations.waits.lossIsCertainMs(run.settleMs);
       // What a store that takes no write still holds tells a loss from an outage.
       if (isOver || spentMs > run.settleMs) await client.readAll([...this.nodeCopies(), ...this.ownCopies()], ms);
       return isOver;
@@ -110,53 +124,67 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       throw new Stopped('no write is acknowledged although all nodes were started');
   }
 
-  /** Gives nodes some time to get the ids that are acknowledged now, beside the load. Nothing is demanded. */
-  async catchUp(nodes: readonly string[], ms: number): Promise<void> {
-    const [{ client }, { newest, ids }] = [this, this.client.data];
-    if (replicationOf(this.driver).readNode === undefined || isLazy(this.driver) || newest === undefined) return;
-    const behind = () => this.alive(nodes).flatMap((node) => (ids.copy(node).shows(newest) ? [] : ids.copy(node)));
+  /** Gives nodes some time to get the ids that are acknowledged now, and says whether none is seen to lack them. Nothing is demanded. */
+  async catchUp(nodes: readonly string[], ms: number): Promise<boolean> {
+    const { client, driver } = this;
+    const { newest, ids } = client.data;
+    if (replicationOf(driver).readNode === undefined || isLazy(driver) || newest === undefined) return true;
+    // The application's newest write may be among those that a former leader has taken with it.
+    const isLevelWith = (node: string): boolean => ids.copy(node).shows(newest) || showsNewest(client.data, node);
+    const behind = () => this.alive(nodes).flatMap((node) => (isLevelWith(node) ? [] : ids.copy(node)));
     const tries = (allowedMs: number) => client.readAll(behind(), allowedMs).then(() => behind().length === 0);
-    await this.run.until(this.patient(tries), ms);
+    return this.run.until(this.patient(tries), ms);
   }
 
   /**
-   * Where a budget lets faults take writes, reads until it is clear which they have taken. That is so once the nodes
-   * agree, and the application sees a write that was made after the faults.
+   * Reads until it is clear which writes the faults have taken. That is so once the application sees a write that was made
+   * after them. Where a budget will excuse those writes, the nodes must agree too.
+   * @param isWanted whether to count although no budget lets the faults take writes.
    */
-  async countLosses(): Promise<void> {
+  async countLosses(isWanted: boolean): Promise<void> {
     const { driver, run, client } = this;
-    if (!run.view(Losses).isAtRisk) return;
+    const { isAtRisk } = run.view(Losses);
+    if (!isAtRisk && !isWanted) return;
     const { sets, ids } = client.data;
-    const [since, latest] = [run.line, [client.data.newest]];
-    const nodes = replicationOf(driver).readNode && !isLazy(driver) ? this.outages.members : [];
+    const since = run.line;
+    const latest = [client.data.newest];
+    const nodes = isAtRisk && replicationOf(driver).readNode && !isLazy(driver) ? this.outages.members : [];
     const tries = async (ms: number): Promise<boolean> => {
       await client.readAll(nodes.length > 0 ? this.nodeCopies() : [], ms);
       await client.readAll(this.ownCopies(), ms);
       const haveAnswered = sets.every((set) => [undefined, ...nodes].every((node) => set.copy(node).called > since));
       if (!haveAnswered || (nodes.length > 0 && sets.some((set) => set.disputed(nodes)))) return false;
-      if (latest.some((write) => write === undefined || ids.copy().shows(write))) return true;
+      if (latest.some((write) => write === undefined || ids.copy().shows(write)))
+        return !isAtRisk || client.values.findAbsent(ms);
       // A leader that did not know of its successor yet may have taken the last write with it.
       await client.write(ms);
       latest.push(client.data.newest);
       return false;
     };
-    await run.waitFor('losses', this.patient(tries), this.deadlineMs);
+    await run.waitFor(
+      'losses',
+      this.patient(tries),
+      isAtRisk ? this.deadlineMs : durations.table.stragglerMs(run.settleMs),
+    );
   }
 
   /** Reads the running nodes until they have applied all that they had received. */
   async countSurvivors(running: readonly string[]): Promise<void> {
-    const { client, run } = this;
+    const { driver, client, run } = this;
     const ofNodes = this.nodeCopies().filter(({ node }) => running.some((each) => each === node));
-    const copies = outlook(this.driver, this.outages) === 'need not' ? ofNodes : this.ownCopies();
+    const asksNodes = outlook(driver, this.outages) === 'need not' || (driver.staleReads && ofNodes.length > 0);
+    const copies = asksNodes ? ofNodes : this.ownCopies();
+    const before = run.line;
     let former = '';
     const isStill = async (ms: number): Promise<boolean> => {
       await run.sleep(this.patienceMs);
-      const state = (await client.readAll(copies, ms)) && copies.map((copy) => copy.misses().length).join();
+      const state = (await client.readAll(copies, ms)) && copies.map((copy) => copy.misses(before).length).join();
       const hasStayed = state === former;
       former = state || '';
       return hasStayed;
     };
-    await run.until(this.patient(isStill), run.settleMs / 2);
+    await run.until(this.patient(isStill), durations.waits.unpromisedMs(run.settleMs));
+    run.observe(SURVIVORS_READ, true);
   }
 
   /**
@@ -165,9 +193,9 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
    * @param whenLevel runs before the wait ends, if all is well.
    */
   async contents(refilled: readonly string[], whenLevel?: () => Promise<void>): Promise<boolean> {
-    const { driver, run, client } = this;
+    const { driver, run, client, demands } = this;
+    const { data } = client;
     const since = run.line;
-    const { sets } = client.data;
     const { members } = this.outages;
     // Only a quorum says that each node holds everything.
     const nodes = replicationOf(driver).readNode === undefined ? [] : isLazy(driver) ? refilled : members;
@@ -176,10 +204,12 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     // A replica may apply late, but reads that promise to be current need no time for what every node lacks.
     const canSeeLoss = driver.readNode !== undefined && !driver.staleReads;
     let areValuesIntact = false;
-    const areAllAlive = (): boolean => this.alive(members).length === members.length;
-    const isLevel = (excusesLoss: boolean): boolean =>
-      areValuesIntact && sets.every((set) => this.#isLevel(set, nodes, since, excusesLoss));
-    const { newest } = client.data;
+    const areLevel = (excusesLoss: boolean): boolean =>
+      areValuesIntact &&
+      !this.awaitsUpdate &&
+      isLevel(data, { members, nodes: this.alive(nodes), demands, since, excusesLoss });
+    const isWell = (): boolean => this.alive(members).length === members.length && areLevel(false);
+    const { newest } = data;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
@@ -187,42 +217,33 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       // A client that takes the nodes in turn may send the same read of each round to one that is down.
       for (const copy of this.ownCopies()) if (copy.called <= since) await client.read(ms, copy);
       areValuesIntact = await verifyValues(ms);
-      const excusesLoss = canSeeLoss && spentMs > driver.settleMs / 10;
+      const excusesLoss = canSeeLoss && spentMs > durations.waits.lossIsCertainMs(driver.settleMs);
       // A leader that did not know of its successor yet may have taken the write by which the kit sees who is up to date.
-      const hasLostNewest =
-        excusesLoss && lostIn(client.data.ids, since, members.length).some((each) => each === newest);
-      if (hasLostNewest && client.data.newest === newest) await client.write(ms);
-      if (hasLostNewest && !this.#showsNewest()) return false;
+      const needsNewer = excusesLoss && hasLostNewest(data, newest, since, members.length);
+      if (needsNewer && data.newest === newest) await client.write(ms);
+      if (needsNewer && !showsNewest(data)) return false;
       if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
-      if (!isLevel(excusesLoss)) return false;
-      if (areAllAlive() && isLevel(false)) await whenLevel?.();
+      if (this.#hasFilledRow(since, spentMs)) return true;
+      if (!areLevel(excusesLoss)) return false;
+      if (isWell()) await whenLevel?.();
       return true;
     };
     await this.waitFor('contents', tries, () => this.hasOnlyStragglers(nodes, since));
-    return areAllAlive() && isLevel(false);
+    return isWell();
   }
 
-  #showsNewest(): boolean {
-    const { ids, newest } = this.client.data;
-    return newest !== undefined && ids.copy().shows(newest);
-  }
-
-  #isLevel(set: Dataset, nodes: readonly string[], since: number, excusesLoss: boolean): boolean {
-    const all = this.outages.members;
-    const alive = this.alive(nodes);
-    const { newest } = this.client.data;
-    const lost = new Set(excusesLoss ? lostIn(set, since, all.length).filter((write) => write !== newest) : []);
-    const isComplete = (copy: Copy): boolean =>
-      copy.called > since &&
-      (excusesLoss || copy.invented.size === 0) &&
-      this.isUntorn(copy) &&
-      copy.lacks(since).every((write) => lost.has(write));
-    const mustAgree = this.run.isChecked('CL-4') && alive.length === all.length;
-    return [undefined, ...alive].every((node) => isComplete(set.copy(node))) && !(mustAgree && set.disputed(all));
+  /** A scenario of the table that has lost writes has failed. It does not hold its cluster for the deadline of a slow node. */
+  #hasFilledRow(since: number, spentMs: number): boolean {
+    const { run, driver, client } = this;
+    const { hasLost, isUnderWay } = run.view(Rounds);
+    const isRead = this.ownCopies().every(({ called }) => called > since) && showsNewest(client.data);
+    const isCertain =
+      hasLost && client.data.gap !== undefined && spentMs > durations.waits.lossIsCertainMs(driver.settleMs);
+    return run.isMeasuring && isUnderWay && isRead && isCertain;
   }
 
   /** Nobody starts a server that has ended by itself. */
-  get #isBeyondHope(): boolean {
+  get #haveTooManyExited(): boolean {
     const { members, exited } = this.outages;
     const { length: alive } = this.alive(members);
     const replicated = asReplicated(this.driver);

@@ -3,6 +3,7 @@
  * faults.
  */
 
+import { durations } from '../../../host/durations.ts';
 import type { Run } from '../../history/run.ts';
 import type { Answer } from '../driver/store.ts';
 import type { Dataset } from '../state/dataset.ts';
@@ -13,23 +14,17 @@ import type { Client } from './client.ts';
 const WRITES = { perSystem: 30_000, perSystemWithValues: 5000, atFullSpeed: 300_000 };
 /** A reader rests a millisecond for so many items, so that whole reads leave the machine to the writers. */
 const ITEMS_PER_MS = { usually: 25, inAHurry: 1 };
-/** A read that takes longer is followed by a rest of the time that it has taken beyond this. */
-const QUICK_READ_MS = 100;
-/** Rests after a call that has failed, after one that a driver in this process has answered at once, and after one value. */
-const REST_MS = { failed: 50, instant: 100, sample: 5 };
-/** Where few ids have a value, one is fetched this often beside the listings. */
-const RARE_SAMPLE_MS = 100;
 /** The reader of a workload with few writes rests for so many of them. */
 const WRITES_PER_READ = 4;
 
 /** The built-in clients allow 40 calls at once. */
-const HURRY = { firstWriters: 6, mostWriters: 24, roundMs: 1000, gain: 1.2 };
-/** A writer in a hurry waits for so many times the latency of its last write, and at least for this share of the usual time. */
-const IMPATIENCE = { latencies: 2.5, share: 1 / 8 };
+const HURRY = { firstWriters: 6, mostWriters: 24, gain: 1.2 };
 
 /** Some clients that run until this is over. */
 interface Shift {
   isOver: boolean;
+  /** They go on when a read has lacked a write. The others end, since the next write of its key would hide whether it is lost. */
+  readonly outlastsGap: boolean;
 }
 
 /** Whether a system has so much data that the next scenario is quicker on a new one. */
@@ -39,15 +34,20 @@ export function isWornOut({ data, values }: Client): boolean {
 
 /** The load on one open store. */
 export class Load {
-  /** All that are under way. The first is the usual load. */
+  /** All that are under way. */
   #shifts: Shift[] = [];
   #answerMs = 0;
   #writing = 0;
   #isHurrying = false;
+  #isPaced = false;
+  /** When a write was last answered, whichever way. */
+  #answeredAtMs = 0;
 
+  /** @param probeAfterMs gives the silence after which further writes are sent, or undefined while none can succeed. */
   constructor(
     private readonly client: Client,
     private readonly run: Run,
+    private readonly probeAfterMs: () => number | undefined,
   ) {}
 
   get isRunning(): boolean {
@@ -60,11 +60,15 @@ export class Load {
     this.run.observe('load', true);
     this.#answerMs = ms;
     const { data, values } = this.client;
-    const calls = data.sets.flatMap((set) => [
-      ...Array.from({ length: set.workload.writers }, () => () => this.#write(set, set.workload.restMs)),
-      () => (set === data.ids && values.isForEachId ? this.#sample(REST_MS.sample) : this.#read(set)),
-    ]);
-    this.#begin([...calls, ...(values.isOffered && !values.isForEachId ? [() => this.#sample(RARE_SAMPLE_MS)] : [])]);
+    this.#answeredAtMs = performance.now();
+    const writersOf = (set: Dataset) =>
+      Array.from({ length: set.workload.writers }, () => () => this.#write(set, set.workload.restMs));
+    const readerOf = (set: Dataset) => () =>
+      set === data.ids && values.isForEachId ? this.#sample(durations.load.afterValueMs) : this.#read(set);
+    const rareSampler = values.isOffered && !values.isForEachId ? [() => this.#sample(durations.load.rareValueMs)] : [];
+    const others = data.sets.filter((set) => set !== data.ids);
+    this.#begin([...writersOf(data.ids), readerOf(data.ids), () => this.#probe()], 'outlasts a gap');
+    this.#begin([...others.flatMap((set) => [...writersOf(set), readerOf(set)]), ...rareSampler]);
   }
 
   /** Adds writers that never rest to a load that runs. They end with the load. */
@@ -79,6 +83,14 @@ export class Load {
     await this.run.until(() => this.#writing === 0, ms);
     this.run.observe('load', false);
     return true;
+  }
+
+  /** Slows the writers down during some work. A long wait at full speed would cost time and memory, and show nothing new. */
+  async paced(work: () => Promise<unknown>): Promise<void> {
+    this.#isPaced = true;
+    await work().finally(() => {
+      this.#isPaced = false;
+    });
   }
 
   /** Lets the writers make so many further writes, for at most `ms`. */
@@ -104,7 +116,7 @@ export class Load {
       if (this.isRunning) shifts.push(this.#begin(sets.flatMap(writersOf)));
       added += writers;
       const before = data.acknowledged;
-      await this.advance(wanted - before, Math.min(HURRY.roundMs, endMs - performance.now()));
+      await this.advance(wanted - before, Math.min(durations.load.hurryRoundMs, endMs - performance.now()));
       if (data.acknowledged - before <= HURRY.gain * lastRound) break;
       lastRound = data.acknowledged - before;
     }
@@ -113,34 +125,46 @@ export class Load {
     this.#isHurrying = false;
   }
 
-  #begin(calls: readonly (() => Promise<number>)[]): Shift {
-    const shift = { isOver: false };
+  #begin(calls: readonly (() => Promise<number>)[], how?: 'outlasts a gap'): Shift {
+    const shift = { isOver: false, outlastsGap: how !== undefined };
     this.#shifts.push(shift);
     Promise.all(calls.map((call) => this.#repeat(call, shift))).catch((error: unknown) => this.run.stop(error));
     return shift;
   }
 
-  /**
-   * Ends when a read has lacked a write, since the next write of its key would hide whether it is lost.
-   * @param call gives the time to rest after it.
-   */
+  /** @param call gives the time to rest after it. */
   async #repeat(call: () => Promise<number>, shift: Shift): Promise<void> {
     const { run, client } = this;
     let hasYielded = false;
     const noteYield = (): void => {
       hasYielded = true;
     };
-    while (!shift.isOver && client.data.gap === undefined) {
+    while (!shift.isOver && (shift.outlastsGap || client.data.gap === undefined)) {
       hasYielded = false;
       process.nextTick(noteYield);
       // A driver that answers without any input or timer would keep the steps from ever running.
-      const restMs = Math.max(await call(), hasYielded ? 0 : Math.min(REST_MS.instant, run.settleMs / 100));
+      const restMs = Math.max(await call(), hasYielded ? 0 : durations.load.afterInstantMs(run.settleMs));
       if (restMs >= 1) await run.sleep(restMs);
     }
   }
 
   async #write(set: Dataset, restMs = 0, wish?: Wish): Promise<number> {
-    return Math.max(restMs, this.#restAfter(await this.#send(set, this.#answerMs, wish)));
+    const beganMs = performance.now();
+    const answer = await this.#send(set, this.#answerMs, wish);
+    const paceMs = this.#isPaced ? beganMs + durations.load.pacedWriteMs - performance.now() : 0;
+    return Math.max(restMs, paceMs, this.#restAfter(answer));
+  }
+
+  /**
+   * Writers that all hang on an absent node would learn late that the store serves again, and their wait would pass for
+   * its stall. So further writes are sent during a silence, without waiting for their answers.
+   */
+  async #probe(): Promise<number> {
+    const silentMs = performance.now() - this.#answeredAtMs;
+    const afterMs = this.probeAfterMs();
+    if (afterMs !== undefined && silentMs >= afterMs)
+      this.#send(this.client.data.ids, this.#answerMs).catch((error: unknown) => this.run.stop(error));
+    return Math.max(afterMs ?? 0, durations.load.probeEveryMs(silentMs));
   }
 
   /**
@@ -148,12 +172,12 @@ export class Load {
    * So this writer soon goes on without an answer. It then waits twice as long, since the store may just be busy.
    */
   #impatientWriter(set: Dataset, wish?: Wish): () => Promise<number> {
-    const leastMs = IMPATIENCE.share * this.#answerMs;
-    let ms = this.#answerMs / 4;
+    const leastMs = durations.load.leastImpatienceMs(this.#answerMs);
+    let ms = 2 * leastMs;
     return async () => {
       const beganMs = performance.now();
       const answer = await this.#send(set, ms, wish);
-      const nextMs = answer === 'ok' ? IMPATIENCE.latencies * (performance.now() - beganMs) : 2 * ms;
+      const nextMs = answer === 'ok' ? durations.load.impatienceMs(performance.now() - beganMs) : 2 * ms;
       ms = Math.min(Math.max(nextMs, leastMs), this.#answerMs);
       return this.#restAfter(answer);
     };
@@ -163,6 +187,7 @@ export class Load {
     this.#writing += 1;
     const answer = await this.client.write(ms, set, wish);
     this.#writing -= 1;
+    if (answer !== undefined) this.#answeredAtMs = performance.now();
     return answer;
   }
 
@@ -174,7 +199,7 @@ export class Load {
   async #read(set: Dataset): Promise<number> {
     const beganMs = performance.now();
     if (!(await this.client.read(this.#readMs, set.copy()))) return this.#restMs;
-    const slowMs = Math.min(performance.now() - beganMs - QUICK_READ_MS, this.#answerMs);
+    const slowMs = Math.min(performance.now() - beganMs - durations.load.quickReadMs, this.#answerMs);
     const itemsPerMs = this.#isHurrying ? ITEMS_PER_MS.inAHurry : ITEMS_PER_MS.usually;
     return Math.max(set.copy().held.size / itemsPerMs, slowMs, WRITES_PER_READ * (set.workload.restMs ?? 0));
   }
@@ -184,10 +209,10 @@ export class Load {
   }
 
   get #readMs(): number {
-    return Math.max(this.#answerMs, this.run.settleMs / 4);
+    return Math.max(this.#answerMs, durations.waits.slowCallMs(this.run.settleMs));
   }
 
   get #restMs(): number {
-    return Math.min(REST_MS.failed, 1 + this.run.settleMs / 50);
+    return durations.load.afterFailureMs(this.run.settleMs);
   }
 }

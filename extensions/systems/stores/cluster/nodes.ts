@@ -5,6 +5,7 @@
 
 import { isObject } from '../../../../model/util/json.ts';
 import { words } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import { answerOf } from '../../history/answers.ts';
 import type { Effect, FaultEvent } from '../../history/events.ts';
 import type { Run } from '../../history/run.ts';
@@ -98,25 +99,38 @@ export class Nodes {
   async replace(node: string): Promise<void> {
     this.endsEffect('damaged', 'its disk is removed', [node]);
     this.lastStarted = this.endsEffect('stopped', 'started with an empty disk', [node]);
-    await this.run.call({ method: 'replace', node }, () => this.driver.replace?.(node), 5 * this.run.settleMs);
+    await this.run.call(
+      { method: 'replace', node },
+      () => this.driver.replace?.(node),
+      durations.calls.operatorMs(this.run.settleMs),
+    );
   }
 
   /** Lets an empty node join, and gives its name. Like a replacement, that may copy all data. */
   async add(): Promise<string> {
     const add = async (): Promise<string> => asNode(await this.driver.addNode?.());
-    const node = await this.run.call({ method: 'addNode', kept: (value) => ({ value }) }, add, 5 * this.run.settleMs);
+    const node = await this.run.call(
+      { method: 'addNode', kept: (value) => ({ value }) },
+      add,
+      durations.calls.operatorMs(this.run.settleMs),
+    );
     this.lastStarted = [node];
     return node;
   }
 
   /** Takes a running node out of the cluster. Its data may first have to move. */
   async remove(node: string): Promise<void> {
-    await this.run.call({ method: 'removeNode', node }, () => this.driver.removeNode?.(node), 5 * this.run.settleMs);
+    await this.run.call(
+      { method: 'removeNode', node },
+      () => this.driver.removeNode?.(node),
+      durations.calls.operatorMs(this.run.settleMs),
+    );
   }
 
   /** Has the driver do an operator's repair, if it can. Like a replacement, that may copy all data. */
   async repair(): Promise<void> {
-    if (this.driver.repair) await this.run.retry('repair', () => this.driver.repair?.(), 5 * this.run.settleMs);
+    if (this.driver.repair)
+      await this.run.retry('repair', () => this.driver.repair?.(), durations.calls.operatorMs(this.run.settleMs));
   }
 
   /** A real machine has long written what its installation left, which neither drivers nor servers sync. */

@@ -3,6 +3,7 @@
  * replica of a shard, slows the copying of shards down, and waits for repairs and moves.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { DriverError, type Run, Stopped } from '../../history/run.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import { isBalanced, type Layout, LOSS } from '../state/layout.ts';
@@ -31,25 +32,30 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
 
   /** Whether the next scenario is quicker on a new system. A store may copy far more slowly than it writes. */
   override get isWornOut(): boolean {
-    const isSlow = this.#copyingMs > this.run.settleMs / 3 && this.client.data.acknowledged > 10 * WRITES_IN_A_STEP;
+    const isSlow =
+      this.#copyingMs > durations.placement.slowCopyingMs(this.run.settleMs) &&
+      this.client.data.acknowledged > 10 * WRITES_IN_A_STEP;
     return this.hasMuchData || isSlow || this.nodes.membership.hasChanged;
   }
 
   /** Starts the load, and lets it come up to speed. */
   override async startLoad(): Promise<void> {
     if (this.load.isRunning) return;
-    this.load.start(Math.max(this.run.settleMs / 20, 4 * this.liveness.patienceMs));
-    await this.load.advance(WRITES_IN_A_STEP, this.run.settleMs / 30);
+    this.load.start(Math.max(durations.placement.answerMs(this.run.settleMs), this.liveness.answerMs));
+    await this.load.advance(WRITES_IN_A_STEP, durations.placement.stepLoadMs(this.run.settleMs));
   }
 
   override async write(): Promise<void> {
     const [{ settleMs }, { nodes }] = [this.run, this];
-    if (!this.hasQuorum) return this.run.isChecked('WQ-13') || this.run.isChecked('WQ-3') ? super.write() : undefined;
+    if (!this.hasQuorum) return this.liveness.demands.quorumForWrites ? super.write() : undefined;
     const mayRefuse = this.layout.isUnreliable || nodes.outages.isFaultless;
-    const ms = mayRefuse ? settleMs / (nodes.outages.all.length > 1 ? 12 : 3) : settleMs;
-    if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, settleMs / 30);
+    const { briefTryMs, tryMs, stepLoadMs } = durations.placement;
+    const unpromisedMs = nodes.outages.all.length > 1 ? briefTryMs(settleMs) : tryMs(settleMs);
+    const ms = mayRefuse ? unpromisedMs : settleMs;
+    if (await this.liveness.batch(ms)) await this.load.advance(WRITES_IN_A_STEP, stepLoadMs(settleMs));
     // Beside the load, the reader of a store with values takes only samples.
-    if (!this.load.isRunning || this.client.values.isForEachId) await this.client.read(settleMs / 4);
+    if (!this.load.isRunning || this.client.values.isForEachId)
+      await this.client.read(durations.waits.slowCallMs(settleMs));
   }
 
   async throttle(on: boolean): Promise<void> {
@@ -84,32 +90,42 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
    * Ends all faults and the load, waits for the copies that are due, and reads everything.
    * @throws Stopped if the cluster is not healthy then.
    */
-  override async heal(): Promise<void> {
+  override heal(): Promise<void> {
+    return this.recover();
+  }
+
+  /** The copies that are due must end before the losses can be counted, so this is the whole healing. */
+  override async recover(how?: 'and count'): Promise<void> {
     if (!this.layout.isUnreliable) await this.throttle(false);
     await this.start();
     await this.liveness.serve();
     await this.throttle(false);
     if (this.nodes.outages.disturbed.size > 0) await this.nodes.repair();
     const { empty } = this.layout;
-    if (!(await this.rest()) || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
+    await this.liveness.outlastStall(how ? this.run.settleMs : this.liveness.answerMs);
+    if (!(await this.rest(how)) || this.run.isFailing) throw new Stopped('the cluster has not come to rest');
     if (empty !== undefined) await this.nodes.syncDisks([empty.node]);
   }
 
   /** Waits for repairs and moves, at first beside the load, and then reads. Says whether all is well. */
-  async rest(): Promise<boolean> {
+  async rest(how?: 'and count'): Promise<boolean> {
     const { run, liveness, layout, load } = this;
     // Writes get lost where a copy hands over. But the load may outrun the copies, so it sees only the first few end.
     const enough = layout.ended.length + 2;
     if (load.isRunning)
-      await liveness.until(() => this.#isDone() || layout.ended.length >= enough || run.isFailing, run.settleMs / 12);
-    await load.stop(run.settleMs / 4);
+      await liveness.until(
+        () => this.#isDone() || layout.ended.length >= enough || run.isFailing,
+        durations.placement.briefTryMs(run.settleMs),
+      );
+    await load.stop(durations.waits.slowCallMs(run.settleMs));
     const isComplete = !run.isFailing && (await this.#awaitCopies());
-    await liveness.countLosses();
+    await liveness.countLosses(how !== undefined);
     if (this.lost !== undefined) return isComplete && liveness.contents();
     // Writes make the system notice replicas which a fault has broken.
     const isServing = isComplete && (await this.awaitAllShards());
     // Later writes tell a replica that has lost data from one that lags, but would hide what a read has lacked.
-    if (!isComplete && this.client.data.gap === undefined) await liveness.batch(run.settleMs / 12);
+    if (!isComplete && this.client.data.gap === undefined)
+      await liveness.batch(durations.placement.briefTryMs(run.settleMs));
     const isStable = !isServing || !layout.isUnreliable || (await this.#awaitCopies());
     return (await liveness.contents()) && isComplete && isStable;
   }
@@ -142,7 +158,10 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
 
   /** The node that has returned only gets time to serve, since another crash could leave it with the last replica of a shard. */
   override async failOver(): Promise<void> {
-    await this.liveness.until(() => this.layout.isAtRest || this.nodes.outages.exited.size > 0, this.run.settleMs / 6);
+    await this.liveness.until(
+      () => this.layout.isAtRest || this.nodes.outages.exited.size > 0,
+      durations.placement.joinMs(this.run.settleMs),
+    );
     await this.write();
   }
 

@@ -3,10 +3,11 @@
  * a deadline passes. The waits are recorded in the history, where the checkers judge them.
  */
 
+import { durations } from '../../../host/durations.ts';
 import type { Sharded } from '../driver/sharded.ts';
-import { shortfallIn } from '../state/copies.ts';
 import type { Copy } from '../state/dataset.ts';
 import { asAnswer, Layout } from '../state/layout.ts';
+import { isWholeOnShards } from '../state/level.ts';
 import { Liveness } from './liveness.ts';
 
 /** The waits on one open store that shows its placement. */
@@ -49,17 +50,15 @@ export class PlacementLiveness extends Liveness<Sharded> {
 
   /** Without load, reads everything until the application and enough replicas have it. Says whether they do. */
   override async contents(): Promise<boolean> {
-    const [{ driver, run, client, layout }, since] = [this, this.run.line];
+    const { driver, run, client, layout, demands } = this;
+    const since = run.line;
     const isRead = (copy: Copy): boolean => copy.called > since;
     const verifyValues = this.verifyingValues();
     let areValuesIntact = false;
     const isWhole = (): boolean =>
       areValuesIntact &&
-      [...this.ownCopies(), ...this.nodeCopies()].every(
-        (copy) => isRead(copy) && this.isUntorn(copy) && !(run.isChecked('WQ-6') && copy.invented.size > 0),
-      ) &&
-      this.ownCopies().every((copy) => !run.isChecked('DU-1') || copy.lacks(since).length === 0) &&
-      client.data.sets.every((set) => shortfallIn(set, driver, layout, since).length === 0);
+      !this.awaitsUpdate &&
+      isWholeOnShards(client.data, driver, layout, demands, this.nodeCopies(), since);
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
       await this.poll();
       await client.readAll(this.nodeCopies(), ms);
@@ -67,7 +66,10 @@ export class PlacementLiveness extends Liveness<Sharded> {
       areValuesIntact = await verifyValues(ms);
       // Once a read has lacked a write, the wait only tells whether that is lost.
       const isDecided =
-        areValuesIntact && client.data.gap !== undefined && layout.isAtRest && spentMs > driver.settleMs / 10;
+        areValuesIntact &&
+        client.data.gap !== undefined &&
+        layout.isAtRest &&
+        spentMs > durations.waits.lossIsCertainMs(driver.settleMs);
       return isWhole() || (isDecided && [...this.ownCopies(), ...this.nodeCopies()].every(isRead));
     };
     await (this.outages.isFaultless

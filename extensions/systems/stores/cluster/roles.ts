@@ -3,6 +3,7 @@
  * store's nodes. It asks the driver which node leads.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import { MethodFailure, type Run } from '../../history/run.ts';
 import { replicationOf } from '../driver/design.ts';
@@ -11,9 +12,6 @@ import { rolesOf } from '../goals/shorthands.ts';
 import { type NodeRef, wordsFor } from '../goals/step.ts';
 import { isLeaderless } from '../state/quorum.ts';
 import type { Nodes } from './nodes.ts';
-
-/** A driver may be stuck on a node that is cut off, and answer better at the next try. */
-const ASK_MS = 2000;
 
 /** The roles on one open system. */
 export class Roles {
@@ -73,7 +71,10 @@ export class Roles {
   /** Waits up to `ms` until the driver names another leader than the one with which the scenario began. */
   async awaitSuccessor(ms: number): Promise<void> {
     const former = this.#names.get('leader');
-    await this.run.until(async () => ((await this.leader(Math.min(ms, ASK_MS))) ?? former) !== former, ms);
+    await this.run.until(
+      async () => ((await this.leader(Math.min(ms, durations.waits.askForLeaderMs))) ?? former) !== former,
+      ms,
+    );
   }
 
   async #runningLeader(ms: number): Promise<string | undefined> {

@@ -3,6 +3,7 @@
  * and once they are over fetches all new values, and the older ones in turn.
  */
 
+import { durations } from '../../../host/durations.ts';
 import type { Run } from '../../history/run.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
@@ -13,8 +14,6 @@ import { fetchMethod, fetchValue, hasValue, type ValueState } from '../workloads
 const AT_ONCE = 8;
 /** After a long outage, values are fetched by as many clients as have written them. */
 const MANY = { values: 1000, atOnce: 24 };
-/** The share of `settleMs` that one check at rest may spend on values which an earlier check has found intact. */
-const SHARE_FOR_OLD = 1 / 30;
 
 /** A store with few values serves many scenarios, so each of its many checks takes only so many old ones. */
 const FEW_OLD = 32;
@@ -100,9 +99,30 @@ export class ValueReader {
     for (const write of listed.values())
       if (hasValue(write.key, this.store) && !this.#verified.has(write)) this.#doubtful.add(write);
     const old = withOld ? [...this.#verified].filter(({ key }) => listed.has(key)) : [];
-    await this.#fetchInTurn(this.isForEachId ? old : old.slice(0, FEW_OLD), ms, SHARE_FOR_OLD * this.run.settleMs);
+    await this.#fetchInTurn(
+      this.isForEachId ? old : old.slice(0, FEW_OLD),
+      ms,
+      durations.waits.oldValuesMs(this.run.settleMs),
+    );
     await this.#fetchInTurn([...this.#doubtful], ms, ms, true);
     return this.#doubtful.size === 0;
+  }
+
+  /** One try to learn which values a fault has taken within its budget. Says whether each of those at risk has an answer. */
+  async findAbsent(ms: number): Promise<boolean> {
+    if (!this.isOffered) return true;
+    const since = this.run.line;
+    const listed = [...this.data.ids.copy().held.values()];
+    await this.#fetchInTurn(
+      listed.filter(({ key, excuse }) => excuse === 'at risk' && hasValue(key, this.store)),
+      ms,
+      this.run.settleMs,
+      true,
+    );
+    const { fetches } = this.data;
+    return (
+      fetches.unanswered(since).length === 0 && fetches.failing(since).every(({ state }) => state !== 'unreadable')
+    );
   }
 
   async #fetchInTurn(writes: readonly Write[], callMs: number, totalMs: number, goesOn = false): Promise<void> {
@@ -114,7 +134,8 @@ export class ValueReader {
         this.#verified.delete(write);
         this.#doubtful.delete(write);
         // A write that reads need not show may be listed without a value. The checks judge all others, so the wait is for those.
-        (state === 'intact' || write.due > this.run.line ? this.#verified : this.#doubtful).add(write);
+        const isNeeded = write.due <= this.run.line && write.excuse !== 'lost';
+        (state === 'intact' || !isNeeded ? this.#verified : this.#doubtful).add(write);
         if (goesOn && state === 'intact') endMs = performance.now() + totalMs;
         if (performance.now() > endMs) return;
       }

@@ -3,23 +3,23 @@
  * new system to serve. `liveness.ts` adds what the kit waits for during a scenario.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { DriverError, MethodFailure, type Run, seconds } from '../../history/run.ts';
 import { longestStallMs } from '../driver/budget.ts';
 import type { Store } from '../driver/store.ts';
 import type { Copy } from '../state/dataset.ts';
+import { type Demands, demandsOn } from '../state/demands.ts';
+import { lackNothing, upToDate } from '../state/level.ts';
 import { Outages } from '../state/outages.ts';
 import { mayNeedOperator } from '../state/quorum.ts';
+import { Stalls } from '../state/stalls.ts';
 import { Updates } from '../state/updates.ts';
 import type { Client } from './client.ts';
-
-/** After so many times the driver's `settleMs`, what is still missing is not late but gone. */
-const GIVE_UP = { contents: 2, service: 3 };
-
-const GAP_MS = 15_000;
 
 /** How the kit waits for a store. */
 export class Waits<Driver extends Store> {
   protected readonly outages: Outages;
+  readonly #stalls: Stalls;
   #healthyWriteMs = 0;
   /** How long a healthy read takes, if that is longer than a try usually gets. */
   #slowReadMs = 0;
@@ -30,6 +30,12 @@ export class Waits<Driver extends Store> {
     protected readonly client: Client,
   ) {
     this.outages = run.view(Outages);
+    this.#stalls = run.view(Stalls);
+  }
+
+  /** What the checks will ask of the store, and is therefore worth waiting for. */
+  get demands(): Demands {
+    return demandsOn(this.driver, this.run);
   }
 
   /** The copies of the nodes that can be read. */
@@ -40,12 +46,27 @@ export class Waits<Driver extends Store> {
 
   /** How long a call that may hang is waited for. It grows with the time that a healthy write takes. */
   get patienceMs(): number {
-    return Math.max(Math.min(500, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
+    return durations.waits.patienceMs(this.run.settleMs, this.#healthyWriteMs);
+  }
+
+  /** How long a call is waited for that the store should answer. */
+  get answerMs(): number {
+    return durations.waits.answerMs(this.patienceMs);
+  }
+
+  /** After so long without any answer, the load sends further writes. */
+  get probeAfterMs(): number {
+    return durations.load.probeAfterMs(this.#healthyWriteMs);
   }
 
   /** How long a call is watched that a sound store cannot answer. A flawed one answers it about as fast as a healthy write. */
-  get glanceMs(): number {
-    return Math.max(Math.min(150, this.run.settleMs / 10), 5 * this.#healthyWriteMs);
+  get refusalMs(): number {
+    return durations.waits.refusalMs(this.run.settleMs, this.#healthyWriteMs);
+  }
+
+  /** Lets the load run for up to `ms`, until every shard takes writes again. Otherwise the end of a stall would go unseen. */
+  async outlastStall(ms: number): Promise<void> {
+    await this.run.until(() => this.#stalls.current?.isPartial !== true, ms);
   }
 
   /**
@@ -72,7 +93,8 @@ export class Waits<Driver extends Store> {
       const beganMs = performance.now();
       const hasAnswered = await client.read(Math.max(ms, Math.min(beganMs - firstMs, run.settleMs)), copy);
       const tookMs = performance.now() - beganMs;
-      if (hasAnswered && tookMs > run.settleMs / 4) this.#slowReadMs = Math.max(this.#slowReadMs, tookMs);
+      if (hasAnswered && tookMs > durations.waits.slowCallMs(run.settleMs))
+        this.#slowReadMs = Math.max(this.#slowReadMs, tookMs);
       return hasAnswered;
     });
   }
@@ -86,7 +108,7 @@ export class Waits<Driver extends Store> {
       return (await values.sample(ms)) !== undefined;
     });
     const isStored = async () => (await values.sample(run.settleMs)) === 'intact';
-    if (this.driver.valueEvery !== undefined && !(await run.until(isStored, run.settleMs / 4)))
+    if (this.driver.valueEvery !== undefined && !(await run.until(isStored, durations.waits.slowCallMs(run.settleMs))))
       throw new MethodFailure('readValue', 'does not return the value that write() got');
     for (const reader of this.outages.members.map((node) => client.valuesOn(node)))
       if (reader.isOffered) await this.expect('readNodeValue', async (ms) => (await reader.sample(ms)) !== undefined);
@@ -99,22 +121,22 @@ export class Waits<Driver extends Store> {
 
   /** @param isOnlyLate whether what is missing at the deadline is never called gone, so that more time would tell nothing. */
   protected waitFor(
-    what: keyof typeof GIVE_UP,
+    what: keyof typeof durations.waits.giveUpMs,
     tries: (ms: number, spentMs: number) => Promise<boolean>,
     isOnlyLate = () => what === 'service' && mayNeedOperator(this.driver, this.outages),
   ): Promise<boolean> {
-    const overtimeMs = () => (isOnlyLate() ? 0 : GIVE_UP[what] * this.driver.settleMs - this.run.settleMs);
+    const overtimeMs = () =>
+      isOnlyLate() ? 0 : durations.waits.giveUpMs[what](this.driver.settleMs) - this.run.settleMs;
     return this.run.waitFor(what, this.patient(tries), this.deadlineMs, overtimeMs);
   }
 
   /** Whether the reads since a line lack nothing, but for those of some nodes that are silent or far behind. */
   protected hasOnlyStragglers(nodes: readonly string[], since: number): boolean {
-    const { ids, sets, newest } = this.client.data;
-    const others = nodes.filter((node) => ids.copy(node).called > since && newest && ids.copy(node).shows(newest));
-    const copies = sets.flatMap((set) => [undefined, ...others].map((node) => set.copy(node)));
-    const readers = [this.client.values, ...others.map((node) => this.client.valuesOn(node))];
-    if (readers.some(({ isInDoubt }) => isInDoubt)) return false;
-    return others.length < nodes.length && copies.every((copy) => copy.called > since && !copy.lacks(since).length);
+    const { client } = this;
+    const others = upToDate(client.data, nodes, since);
+    const readers = [client.values, ...others.map((node) => client.valuesOn(node))];
+    if (others.length === nodes.length || readers.some(({ isInDoubt }) => isInDoubt)) return false;
+    return lackNothing(client.data, [undefined, ...others], since);
   }
 
   protected alive(nodes: readonly string[]): readonly string[] {
@@ -131,19 +153,23 @@ export class Waits<Driver extends Store> {
    */
   protected isGapFinal(since: number, spentMs: number): boolean {
     const haveAnswered = this.ownCopies().every(({ called }) => called > since);
-    return this.client.data.gap !== undefined && haveAnswered && spentMs > Math.min(this.driver.settleMs, GAP_MS);
+    return (
+      this.client.data.gap !== undefined &&
+      haveAnswered &&
+      spentMs > durations.waits.returnOfWriteMs(this.driver.settleMs)
+    );
   }
 
   /** Gives the tries of one wait to find the values of all listed ids intact, for the application and on these nodes. */
   protected verifyingValues(nodes: readonly string[] = []): (ms: number) => Promise<boolean> {
-    const { client, run, outages } = this;
+    const { client, outages } = this;
     let tries = 0;
     return async (ms) => {
       const isFirst = ++tries === 1;
       const listings = () => [undefined, ...nodes].map((node) => client.data.ids.copy(node).answered).join();
       const before = listings();
       const areIntact = await Promise.all([
-        !run.isChecked('DU-1') || client.values.verify(ms, isFirst),
+        !this.demands.keptWrites || client.values.verify(ms, isFirst),
         ...this.alive(nodes).map((node) => client.valuesOn(node).verify(ms, isFirst && outages.disturbed.has(node))),
       ]);
       // A listing that has come late may name values which were not fetched since they failed.
@@ -151,10 +177,9 @@ export class Waits<Driver extends Store> {
     };
   }
 
-  /** Whether a copy has no transaction in part, and no committed update is still on its way, where that is promised. */
-  protected isUntorn(copy: Copy): boolean {
-    if (this.run.isChecked('TX-2') && this.run.view(Updates).isAwaited) return false;
-    return copy.parts.size === 0 || !this.run.isChecked('TX-1');
+  /** Whether a committed update is still on its way to the application. */
+  protected get awaitsUpdate(): boolean {
+    return this.demands.keptUpdates && this.run.view(Updates).isAwaited;
   }
 
   /** One try to have a write acknowledged that is sent from now on. */
@@ -165,7 +190,8 @@ export class Waits<Driver extends Store> {
   }
 
   protected async expect(method: string, works: (ms: number) => Promise<boolean>): Promise<void> {
-    const [{ outages, run }, ms] = [this, 3 * this.run.settleMs];
+    const { outages, run } = this;
+    const ms = durations.waits.firstServiceMs(run.settleMs);
     const tries = (allowedMs: number): Promise<boolean> => {
       if (this.alive(outages.members).length === outages.members.length) return works(allowedMs);
       throw new DriverError('open', 'started a server that has ended, before any fault');
@@ -182,7 +208,10 @@ export class Waits<Driver extends Store> {
     const beganMs = performance.now();
     return () => {
       const spentMs = performance.now() - beganMs;
-      return tries(Math.min(this.run.settleMs / 4, spentMs) + 2 * (this.patienceMs + this.#slowReadMs), spentMs);
+      return tries(
+        Math.min(durations.waits.slowCallMs(this.run.settleMs), spentMs) + 2 * (this.patienceMs + this.#slowReadMs),
+        spentMs,
+      );
     };
   }
 }

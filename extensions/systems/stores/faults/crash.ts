@@ -3,7 +3,7 @@
  * loss, the operating system keeps all that the nodes have written.
  */
 
-import { heal, rolesOf, scenario, stop, writers } from '../goals/shorthands.ts';
+import { findWorstLoss, heal, rolesOf, scenario, stop, writers } from '../goals/shorthands.ts';
 import { situations } from '../goals/situations.ts';
 import type { Fault } from './fault.ts';
 
@@ -46,7 +46,7 @@ export const crash: Fault = {
     const all = stop(...rolesOf(driver));
     const goal = { properties: ['DU-1', 'WQ-12'], situation: situations.crashedAfterWrite };
     return [
-      { ...goal, scenarios: scenario('all nodes crash under load', writers, all) },
+      { ...goal, scenarios: scenario('all nodes crash under load', writers, all, findWorstLoss) },
       // One crash may come just after a periodic flush.
       { ...goal, scenarios: scenario('all nodes crash three times', writers, all, heal, all, heal, all) },
     ];

@@ -5,12 +5,24 @@
 
 import * as fc from 'fast-check';
 import { flag, optional } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import type { Nodes } from '../cluster/nodes.ts';
-import { replicationOf } from '../driver/design.ts';
+import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives, wasMet } from '../goals/goals.ts';
-import { heal, hold, rolesOf, type StoreGoal, stop, write, writers } from '../goals/shorthands.ts';
-import { isDynamic, toleratedOutages } from '../state/quorum.ts';
+import {
+  awaitAnswer,
+  findWorstLoss,
+  heal,
+  hold,
+  restart,
+  rolesOf,
+  type StoreGoal,
+  stop,
+  write,
+  writers,
+} from '../goals/shorthands.ts';
+import { isDynamic, isLeaderless, toleratedOutages } from '../state/quorum.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'disk-full';
@@ -37,15 +49,27 @@ async function end(nodes: Nodes, among = nodes.members): Promise<void> {
 interface Pace {
   /** Whether writes go on after the room has returned. They may land behind a part of a write that has failed. */
   readonly patient?: boolean;
+  /** Whether a server is left running if it works again by itself. */
+  readonly gentle?: boolean;
+}
+
+/** Whether the store takes writes on every shard, and these nodes are alive and catch up. */
+async function worksAgain(hit: readonly string[], { nodes, liveness }: Cluster): Promise<boolean> {
+  const ms = durations.table.stragglerMs(nodes.run.settleMs);
+  const areAlive = (): boolean => !hit.some((node) => nodes.outages.exited.has(node));
+  if (!areAlive() || !(await liveness.write())) return false;
+  const isWhole = asReplicated(nodes.driver) ? await liveness.catchUp(hit, ms) : await liveness.batch(ms);
+  return isWhole && areAlive();
 }
 
 async function makeRoom(step: FaultStep & Pace, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const hit = nodes.outages.under(name).filter((node) => step.nodes.includes(node));
-  if (step.patient && hit.length > 0) {
+  if ((step.patient || step.gentle) && hit.length > 0) {
     // The fault stays in force, since a server need take no write until it is restarted.
     await Promise.all(hit.map((node) => fill(nodes, node, false)));
-    await cluster.write();
+    if (step.patient) await cluster.write();
+    if (step.gentle && (await worksAgain(hit, cluster))) nodes.ends(name, 'its disk has room', hit);
   }
   await end(nodes, hit);
   await nodes.start(hit);
@@ -57,10 +81,16 @@ const makingRoom: Action<Pace> = {
   weight: 0,
   hits: 'any',
   parameters: {
-    schema: { patient: optional('Makes room first, and writes before the crash.', flag) },
+    schema: {
+      patient: optional('Makes room first, and writes before the crash.', flag),
+      gentle: optional('Makes room first, and crashes the nodes only if the store does not work again.', flag),
+    },
     arbitrary: fc.record({ patient: fc.boolean() }),
   },
-  describe: (nodes, { patient }) => `make room${patient ? ', write, and restart' : ' on'} ${nodes}`,
+  describe: (nodes, { patient, gentle }) =>
+    gentle
+      ? `make room on ${nodes}, and restart if need be`
+      : `make room${patient ? ', write, and restart' : ' on'} ${nodes}`,
   apply: makeRoom,
 };
 
@@ -92,6 +122,19 @@ function withoutTheOthers(driver: Store): readonly StoreGoal[] {
   ];
 }
 
+/**
+ * The table must not count the losses of a kill among those of a full disk, so the servers are restarted only afterwards.
+ * That restart is for a server which has gone wrong where the kit cannot see it.
+ */
+function measuredGoals(driver: Store): readonly StoreGoal[] {
+  const goal = (title: string, ...nodes: readonly string[]): StoreGoal => {
+    const outage = [full(...nodes), awaitAnswer, stepsOf<Pace>('make-room', { gentle: true })(...nodes)];
+    return { ...survives(name, title, writers, ...outage, findWorstLoss, heal, restart(...nodes)), isOptional: true };
+  };
+  if (isLeaderless(driver) || driver.nodes.length === 1) return [goal('every disk is full', ...rolesOf(driver))];
+  return [goal("the leader's disk is full", 'leader'), goal("a follower's disk is full", 'follower1')];
+}
+
 /** The disks of nodes have no room left. */
 export const diskFull: Fault = {
   name,
@@ -117,10 +160,13 @@ export const diskFull: Fault = {
   ],
   end,
   goals(driver) {
-    // A server first uses up the files that it has allocated in advance.
-    const wait = hold(driver, 1000);
+    const wait = hold(driver, durations.outages.shortFullDiskMs);
     const all = rolesOf(driver);
     const steps = [writers, full('leader'), wait, heal, full(...all), wait, patientRoom(...all)];
-    return [{ ...survives(name, 'disks are full', ...steps), proof }, ...withoutTheOthers(driver)];
+    return [
+      { ...survives(name, 'disks are full', ...steps), proof },
+      ...measuredGoals(driver),
+      ...withoutTheOthers(driver),
+    ];
   },
 };

@@ -5,14 +5,17 @@
 
 import * as fc from 'fast-check';
 import { oneOf, optional } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import { nodeOf } from '../../../host/machine.ts';
 import type { Link } from '../../history/events.ts';
 import type { Nodes } from '../cluster/nodes.ts';
-import { asReplicated, asSharded, quorumOf, replicationOf } from '../driver/design.ts';
+import { asReplicated, asSharded, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives } from '../goals/goals.ts';
 import {
+  awaitAnswer,
   countCopies,
+  findWorstLoss,
   followersOf,
   heal,
   hold,
@@ -23,8 +26,7 @@ import {
   write,
   writers,
 } from '../goals/shorthands.ts';
-import { LONGEST_WAIT_MS } from '../goals/step.ts';
-import { longestOutageMs, toleratedOutages } from '../state/quorum.ts';
+import { isLeaderless, toleratedOutages } from '../state/quorum.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'partition';
@@ -110,10 +112,11 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
   const minority = rolesOf(driver).slice(-Math.max(1, Math.floor((driver.nodes.length - 1) / 2)));
   const outvoted = [writers, cut('apart', ...minority), patientWrite];
   const hasFailover = replicationOf(driver).fixedLeader === undefined;
-  // A leader that needs no other node never stalls, so nothing else would wait until the others have replaced it.
-  const ms = Math.min(Math.max(longestOutageMs(driver), Math.ceil(0.8 * driver.settleMs)), LONGEST_WAIT_MS);
-  const election = quorumOf(driver) === 1 ? [{ do: 'wait', ms, untilFailover: true } as const, write] : [];
-  const afterwards = hasFailover ? [...election, hold(driver, 2000), ...(driver.readNode ? [countCopies] : [])] : [];
+  const counted = hasFailover && driver.readNode ? [countCopies] : [];
+  // Without a leader, the table has a scenario for each node.
+  const afterwards = isLeaderless(driver)
+    ? [hold(driver, durations.outages.shortCutMs), ...counted]
+    : [awaitAnswer, ...(hasFailover ? [write] : []), ...counted, findWorstLoss];
   const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
   const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
   return [
@@ -125,8 +128,7 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
 function goals(driver: Store): readonly StoreGoal[] {
   if (driver.nodes.length === 1 || asSharded(driver)?.replicas === 1) return [];
   const replicated = asReplicated(driver);
-  // Idle links carry little, and a system needs time to act on their silence.
-  const wait = hold(driver, 2000);
+  const wait = hold(driver, durations.outages.shortCutMs);
   const spare = Math.max(1, toleratedOutages(driver));
   const first = cut('apart', ...followersOf(driver).slice(0, spare));
   const last = cut('apart', ...followersOf(driver).slice(-spare));

@@ -7,7 +7,16 @@ import { cutPower } from '../../../host/powerLoss.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives } from '../goals/goals.ts';
-import { followersOf, heal, rolesOf, type StoreGoal, start, write, writers } from '../goals/shorthands.ts';
+import {
+  findWorstLoss,
+  followersOf,
+  heal,
+  rolesOf,
+  type StoreGoal,
+  start,
+  write,
+  writers,
+} from '../goals/shorthands.ts';
 import { isDynamic, toleratedOutages } from '../state/quorum.ts';
 import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
@@ -43,7 +52,7 @@ function goals(driver: Store): readonly StoreGoal[] {
   const inTurn = survives(name, 'one node loses power, and then all', writers, cut('leader'), write, all);
   return [
     ...(asReplicated(driver) ? [] : [inTurn]),
-    survives(name, 'all nodes lose power under load', writers, all, heal, all),
+    survives(name, 'all nodes lose power under load', writers, all, findWorstLoss, heal, writers, all),
     ...(canFailOver ? [survives(name, 'only the followers return from a power loss', ...withoutLeader)] : []),
   ];
 }

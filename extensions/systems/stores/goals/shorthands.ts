@@ -3,6 +3,7 @@
  * `write` and `stop('leader')`. No scenario needs a last step that ends its faults and reads: the kit always does that.
  */
 
+import { durations } from '../../../host/durations.ts';
 import type { Check, FixedGoal } from '../../scenarios/check.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf } from './goals.ts';
@@ -20,6 +21,8 @@ export const write = { do: 'write' } as const;
 export const patientWrite = { do: 'write', patient: true } as const;
 export const patientRead = { do: 'read', patient: true } as const;
 export const heal = { do: 'heal' } as const;
+export const awaitAnswer = { do: 'awaitAnswer' } as const;
+export const findWorstLoss = { do: 'findWorstLoss' } as const;
 export const countCopies = { do: 'countCopies' } as const;
 export const stop = stepsOf('stop');
 export const start = stepsOf('start');
@@ -27,9 +30,14 @@ export const restart = stepsOf('restart');
 export const freeze = stepsOf('freeze');
 export const resume = stepsOf('resume');
 
+/** Lets time pass, but no more than a step may. */
+export function wait(ms: number): StoreStep {
+  return { do: 'wait', ms: Math.min(Math.ceil(ms), durations.outages.longestWaitMs) };
+}
+
 /** Lets time pass: `mostMs`, or less on a system that settles quickly. */
 export function hold({ settleMs }: Store, mostMs: number): StoreStep {
-  return { do: 'wait', ms: Math.ceil(Math.min(mostMs, settleMs / 15)) };
+  return wait(Math.min(mostMs, durations.outages.longestHoldMs(settleMs)));
 }
 
 /** A list of one scenario. */

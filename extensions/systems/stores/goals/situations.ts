@@ -23,6 +23,7 @@ export const situations = {
   hitDuringCopy: 'a fault came while a full copy was on its way',
   crashedInTransaction: 'a node went down while a transaction was under way',
   contended: 'transactions on the same rows overlapped, and several of them were committed',
+  lossIsBounded: 'the loss stopped growing with the load before the fault, so that the budget can be judged',
   left: 'a node left the cluster after another had joined',
   refilled: 'a node with an empty disk caught up',
 } as const;

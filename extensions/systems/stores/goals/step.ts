@@ -27,6 +27,7 @@ export interface FaultStep {
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
   | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' | 'compact' }
+  | { readonly do: 'awaitAnswer' | 'findWorstLoss' }
   | { readonly do: 'outlast'; readonly writes?: number }
   | { readonly do: 'startTransactions'; readonly contend?: boolean }
   | { readonly do: 'awaitCopy'; readonly node: NodeRef; readonly ms: number }
@@ -45,9 +46,6 @@ export type RehearsalStep =
 
 /** `stepSchema` says what each does. */
 export type StoreStep = OwnStep | PlacementStep | RehearsalStep | FaultStep;
-
-/** The longest time that a step `wait` may let pass. */
-export const LONGEST_WAIT_MS = 600_000;
 
 /** How many writes a node misses in a long outage. */
 export const LONG_OUTAGE_WRITES = 20_000;

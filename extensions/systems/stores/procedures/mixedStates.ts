@@ -3,15 +3,13 @@
  * repair what went wrong in such a state, or copy it to all nodes, so that the end of the procedure shows nothing.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { asReplicated } from '../driver/design.ts';
 import { changedBy, type ProcedureStep } from '../driver/procedures.ts';
 import type { Store } from '../driver/store.ts';
 import { isLazy } from '../state/quorum.ts';
-
-/** For how long the load runs in each state, unless the store settles quickly. */
-const HOLD_MS = 4000;
 
 /** The states of one cluster between the steps of a procedure. */
 export class MixedStates {
@@ -34,7 +32,7 @@ export class MixedStates {
 
   /** Lets the load run for a while. */
   async hold(): Promise<void> {
-    await this.run.until(() => this.run.isFailing, Math.min(HOLD_MS, this.driver.settleMs / 7));
+    await this.run.until(() => this.run.isFailing, durations.procedures.mixedStateMs(this.driver.settleMs));
   }
 
   /**
@@ -43,7 +41,7 @@ export class MixedStates {
    */
   async awaitOperator(): Promise<void> {
     const { run, cluster } = this;
-    if (!(await this.serves(4 * cluster.liveness.patienceMs))) return;
+    if (!(await this.serves(cluster.liveness.answerMs))) return;
     await run.until(() => run.isFailing, cluster.nodes.outages.cutMs);
     await this.hold();
   }
@@ -58,7 +56,7 @@ export class MixedStates {
     const members = [...cluster.nodes.members];
     if (!(await this.serves(isCondition ? cluster.liveness.patienceMs : run.settleMs))) return;
     if (!isCondition) await this.hold();
-    await this.#leaveOut(isCondition ? run.settleMs / 8 : run.settleMs);
+    await this.#leaveOut(isCondition ? durations.waits.catchUpMs(run.settleMs) : run.settleMs);
     const wasLoaded = cluster.isLoaded;
     await cluster.heal();
     if (!run.isReusable || run.isFailing) throw new Stopped('the cluster has not come to rest');
@@ -69,7 +67,7 @@ export class MixedStates {
   /** Takes the nodes that do not follow the others out of the cluster. */
   async leaveOutLaggards(): Promise<void> {
     await this.hold();
-    await this.#leaveOut(this.run.settleMs / 2);
+    await this.#leaveOut(durations.waits.unpromisedMs(this.run.settleMs));
   }
 
   /** Whether the store takes writes within `ms`. Without a quorum it may have shards, each of which has to. */

@@ -4,6 +4,7 @@
  */
 
 import { texts } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import { answerOf } from '../../history/answers.ts';
 import { DriverError, type Outcome, problemOf, type Run, Stopped, seconds } from '../../history/run.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -75,7 +76,7 @@ export class Rehearsal {
   async kill(): Promise<void> {
     if (this.#command === undefined || (await this.#outcome(1)).is !== 'pending') return;
     await this.#killStep();
-    if ((await this.#outcome(this.run.settleMs / 10)).is === 'rejected')
+    if ((await this.#outcome(durations.procedures.killedMs(this.run.settleMs))).is === 'rejected')
       this.#tell('killed', `the command of step ${this.#at + 1} was killed`);
   }
 
@@ -98,7 +99,7 @@ export class Rehearsal {
     if (this.driver.openMoves === undefined) return;
     const hasBegun = async () =>
       (await this.#outcome(1)).is !== 'pending' || Boolean((await this.#openMoves())?.length);
-    await this.run.until(hasBegun, this.run.settleMs / 6);
+    await this.run.until(hasBegun, durations.procedures.beginMs(this.run.settleMs));
   }
 
   #openMoves(): Promise<readonly string[] | undefined> {
@@ -163,7 +164,7 @@ export class Rehearsal {
     const outcome = await this.#outcome(1);
     if (outcome.is !== 'pending') return outcome;
     await this.#killStep();
-    const killed = await this.#outcome(this.run.settleMs / 10);
+    const killed = await this.#outcome(durations.procedures.killedMs(this.run.settleMs));
     const cause = killed.is === 'rejected' ? killed.error : undefined;
     this.#command = Promise.reject(new Error(`it did not end within ${seconds(ms)} (see timeoutMs)`, { cause }));
     return this.#outcome(1);
@@ -201,7 +202,7 @@ export class Rehearsal {
     this.#tell('unfinished', `${when}: ${reason}`);
     if (this.#command !== undefined) await this.#killStep();
     if (!isMistake) await this.#expectService(when);
-    else if (!(await this.#states.serves(run.settleMs / 4))) throw mistake;
+    else if (!(await this.#states.serves(durations.waits.slowCallMs(run.settleMs)))) throw mistake;
     await this.#states.leaveOutLaggards();
     if (!isMistake) return this.#awaitMoves();
     // A step may have failed because the store has lost data, which would be the finding.
@@ -225,7 +226,7 @@ export class Rehearsal {
 
   async #noteNewLeader(): Promise<void> {
     const { nodes, roles, liveness } = this.cluster;
-    const [former, leader] = [nodes.membership.leader, await roles.leader(4 * liveness.patienceMs)];
+    const [former, leader] = [nodes.membership.leader, await roles.leader(liveness.answerMs)];
     if (leader !== undefined && leader !== former) this.#tell('effect', `${leader} leads in the place of ${former}`);
   }
 
@@ -258,7 +259,9 @@ export class Rehearsal {
 
   /** A store may give a procedure up when it is interrupted, and waiting long for that would only cost time. */
   #limitOf({ timeoutMs }: ProcedureStep): number {
-    return timeoutMs ?? (this.#hasFailed ? 1 / 3 : this.#progress.isInterrupted ? 1 : 3) * this.run.settleMs;
+    const { settleMs } = this.run;
+    if (this.#hasFailed) return timeoutMs ?? durations.procedures.afterFailureMs(settleMs);
+    return timeoutMs ?? (this.#progress.isInterrupted ? settleMs : durations.procedures.stepMs(settleMs));
   }
 
   #neverHeld(method: string, ms: number): string {

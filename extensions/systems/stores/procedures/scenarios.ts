@@ -1,6 +1,7 @@
 /** Makes the scenarios of a driver's procedures: each undisturbed, and then interrupted in each of its steps. */
 
 import * as fc from 'fast-check';
+import { durations } from '../../../host/durations.ts';
 import { offeredBy } from '../../scenarios/faultSelection.ts';
 import type { DrawnScenario } from '../../scenarios/kind.ts';
 import { changedBy, type Procedure, type ProcedureStep } from '../driver/procedures.ts';
@@ -9,11 +10,9 @@ import { crash } from '../faults/crash.ts';
 import { freeze } from '../faults/freeze.ts';
 import { partition } from '../faults/partition.ts';
 import { placesOf } from '../goals/goals.ts';
-import { hold, rolesOf, type StoreGoal, scenario, writers } from '../goals/shorthands.ts';
-import { LONGEST_WAIT_MS, type NodeRef, type StoreStep, wordsFor } from '../goals/step.ts';
+import { hold, rolesOf, type StoreGoal, scenario, wait, writers } from '../goals/shorthands.ts';
+import { type NodeRef, type StoreStep, wordsFor } from '../goals/step.ts';
 
-/** How far into a step the fixed scenarios interrupt it. A command needs some of this time to start. */
-const USUAL_MOMENT_MS = 600;
 /** Random moments are spread evenly over the powers of two up to this one, since steps last from instants to minutes. */
 const LATEST_MOMENT_BITS = 14;
 
@@ -66,8 +65,8 @@ function interrupted(name: string, index: number, ms: number, by: readonly Store
 
 /** Each fault comes once in each step, and the nodes take turns. Random scenarios try the other pairs. */
 function interruptionGoals(name: string, procedure: Procedure, driver: Store): readonly StoreGoal[] {
-  const ms = Math.ceil(Math.min(USUAL_MOMENT_MS, driver.settleMs / 20));
-  const outage = { do: 'wait', ms: Math.min(Math.ceil(driver.settleMs / 4), LONGEST_WAIT_MS) } as const;
+  const ms = durations.procedures.interruptAfterMs(driver.settleMs);
+  const outage = wait(durations.procedures.outageMs(driver.settleMs));
   return procedure.steps.flatMap((step, index) => {
     const goal = (what: string, ...by: readonly StoreStep[]): StoreGoal => ({
       properties: propertiesOf(driver),
@@ -81,7 +80,7 @@ function interruptionGoals(name: string, procedure: Procedure, driver: Store): r
       const who = driver.nodes[placesOf(driver).indexOf(node)] ?? wordsFor(node);
       return goal(`${who} ${verb}`, { do: action, nodes: [node] }, outage);
     });
-    const kill = goal('the command is killed', { do: 'killCommand' }, hold(driver, 2000));
+    const kill = goal('the command is killed', { do: 'killCommand' }, hold(driver, durations.procedures.afterKillMs));
     return canBeKilled(step, driver) ? [...ofFaults, kill] : ofFaults;
   });
 }
@@ -102,7 +101,7 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
 
 function randomInterruption(name: string, procedure: Procedure, index: number, driver: Store) {
   const moment = fc.nat(LATEST_MOMENT_BITS).chain((bits) => fc.nat(2 ** bits));
-  const outage = fc.nat(Math.min(driver.settleMs, LONGEST_WAIT_MS));
+  const outage = fc.nat(Math.min(driver.settleMs, durations.outages.longestWaitMs));
   const faults = faultsOn(driver).map(({ action }) =>
     fc.constantFrom(...partiesTo(procedure, index, driver)).map((node): StoreStep => ({ do: action, nodes: [node] })),
   );

@@ -1,11 +1,12 @@
 /** Defines the steps by which a scenario begins, interrupts and finishes a procedure: their schema, words and effect. */
 
 import { between, type Cases, optional, text } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import type { Run } from '../../history/run.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Store } from '../driver/store.ts';
-import { LONGEST_WAIT_MS, type RehearsalStep } from '../goals/step.ts';
+import type { RehearsalStep } from '../goals/step.ts';
 import { Rehearsal } from './rehearsal.ts';
 
 /** The cases of the schema of steps. */
@@ -17,7 +18,7 @@ export const rehearsalCases: Cases<RehearsalStep, 'do'> = {
       step: optional('Pauses the procedure in this step, counted from 1.', between(1, 1000)),
       ms: optional(
         'How long that step runs before the pause, unless it ends sooner. A move of shards counts from its start.',
-        between(0, LONGEST_WAIT_MS),
+        between(0, durations.outages.longestWaitMs),
       ),
     },
   ],

@@ -8,16 +8,19 @@ import type { Dataset, Write } from './dataset.ts';
 import type { Layout } from './layout.ts';
 
 /**
- * The writes that neither the application nor any node shows in the reads since a line. Where the application gets no
- * answer, all nodes must have given one.
+ * The writes that the application cannot read, by the reads since a line. One that a node still holds counts only if the
+ * application's read is up to date, since that read may be merely stale. Where the application gets no answer, all
+ * nodes must have given one.
  */
-export function lostIn(set: Dataset, since: number, nodes: number): readonly Write[] {
-  const [own, copies] = [set.copy(), set.nodeCopies(since)];
+export function lostIn({ ids, newest }: Data, set: Dataset, since: number, nodes: number): readonly Write[] {
+  const own = set.copy();
+  const copies = set.nodeCopies(since);
   const witness = own.called > since ? own : copies.length >= nodes ? copies[0] : undefined;
+  const isUpToDate = witness === own && newest !== undefined && ids.copy().called > since && ids.copy().shows(newest);
   // A node that never had a key seems to show its deletion.
   const isKept = (write: Write): boolean =>
     (write.item !== undefined || witness !== own) && copies.some((copy) => copy.shows(write));
-  return (witness?.lacks(since) ?? []).filter((write) => !isKept(write));
+  return (witness?.lacks(since) ?? []).filter((write) => isUpToDate || !isKept(write));
 }
 
 /**

@@ -9,6 +9,8 @@ const NEVER = 2 ** 30 - 1;
 /** A write, with the lines of its events. */
 export interface Write extends Omit<Change, 'keptMs'> {
   readonly called: number;
+  /** The time of that line. */
+  readonly sentMs: number;
   /** A read that is answered from this time on may lack it. */
   readonly keptUntilMs: number;
   readonly previous: Write | undefined;
@@ -138,6 +140,7 @@ export class Dataset {
       key,
       item,
       called,
+      sentMs: atMs,
       keptUntilMs: keptMs === 0 ? 0 : atMs + keptMs,
       previous: this.latest.get(key),
       answer: undefined,

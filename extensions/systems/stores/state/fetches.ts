@@ -48,9 +48,11 @@ export class Fetches {
     return fetch;
   }
 
-  /** The last answers for the values that were due before a line, and have failed in a call after it. */
+  /** The last answers for the values that were due before a line, and have failed in a call after it. Those that count as lost are left out. */
   failing(since: number): readonly Fetch[] {
-    const fetches = [...this.#failing.values()].filter(({ write, called }) => write.due < since && called > since);
+    const fetches = [...this.#failing.values()].filter(
+      ({ write, called }) => write.due < since && called > since && write.excuse !== 'lost',
+    );
     return fetches.sort((one, other) => one.write.due - other.write.due);
   }
 

@@ -5,6 +5,7 @@
  */
 
 import { flag, listOf, number, open, optional, words } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
 import { answerOf } from '../../history/answers.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { HistoryEvent } from '../../history/events.ts';
@@ -55,7 +56,7 @@ export class Layout implements View {
   empty: { readonly node: string; readonly line: number } | undefined;
   /** Whether a machine had a fault since then. Running nodes may then be taken for dead, and listings be out of date. */
   isUnreliable = false;
-  /** A listing is gathered from several nodes, and a cancelled copy lingers. So a briefer overlap proves nothing. */
+  /** A briefer overlap of two copies proves nothing. */
   readonly overlapMs: number;
   #copies: readonly SeenCopy[] = [];
   #steps: readonly object[] = [];
@@ -69,7 +70,7 @@ export class Layout implements View {
     this.nodes = context.view(Outages).members;
     this.#promised = { replicas: Number(replicas), spread: Number(spread) };
     this.placement = new Placement(this.#promised, [], [], []);
-    this.overlapMs = Number(settleMs) / 60;
+    this.overlapMs = durations.placement.overlapMs(Number(settleMs));
     this.#outages = context.view(Outages);
     this.#left = context.view(Membership).left;
   }

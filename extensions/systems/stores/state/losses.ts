@@ -4,6 +4,7 @@
  */
 
 import { grouped } from '../../../../model/util/lists.ts';
+import { durations } from '../../../host/durations.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import { allowanceFor, type Budget, MACHINE_LOSS } from '../driver/budget.ts';
@@ -14,6 +15,16 @@ import { Outages } from './outages.ts';
 /** The methods by which faults begin. A fault is recorded only once its method has returned, which may be much later. */
 const faultMethods = new Set(['stop', 'freeze', 'cutLinks', 'cutPower', 'fillDisk', 'damageFile', 'stopGracefully']);
 
+/** Whether an event is the call that begins a fault. Some of those methods also end theirs. */
+export function beginsFault(event: HistoryEvent): boolean {
+  if (event.type !== 'call' || !faultMethods.has(event.method)) return false;
+  const [first] = event.args ?? [];
+  return first !== false && !(Array.isArray(first) && first.length === 0);
+}
+
+/** Observed when the step `findWorstLoss` begins a further round of its fault. */
+export const NEXT_ROUND = 'next round';
+
 /** Observed after a scenario whose loss has been reported, if further scenarios follow on the same cluster. */
 export const WRITTEN_OFF = 'written off';
 
@@ -23,6 +34,8 @@ export interface Strike {
   readonly line: number;
   /** The earliest time at which it can have begun. */
   readonly atMs: number;
+  /** The time by which it had certainly begun. */
+  readonly knownMs: number;
   /** Its budget; 0 if it may lose nothing. */
   readonly lostMs: number;
   /** When no fault was in force any more. */
@@ -43,13 +56,31 @@ export function isWithinBudget({ strike, spanMs }: Loss): boolean {
   return strike !== undefined && strike.lostMs > 0 && spanMs <= strike.lostMs;
 }
 
+/** Whether writes were being lost until the kit ended the fault, so that a longer fault may take more. */
+export function isOpenEnded({ strike, writes }: Loss): boolean {
+  const newestMs = writes.at(-1)?.dueMs ?? 0;
+  const precisionMs = durations.table.precisionMs(0);
+  if (strike === undefined || strike.fault === MACHINE_LOSS) return false;
+  return newestMs > strike.knownMs + precisionMs && newestMs > strike.endedMs - precisionMs;
+}
+
+/** The loss of these writes by a fault. They must be in the order of their acknowledgements. */
+export function lossBy(strike: Strike | undefined, writes: readonly Write[]): Loss {
+  const endMs = Math.max(strike?.atMs ?? 0, writes.at(-1)?.dueMs ?? 0);
+  return { strike, writes, spanMs: endMs - (writes[0]?.dueMs ?? endMs) };
+}
+
 /** Follows the faults since the cluster last came to rest. */
 export class Losses implements View {
   /** Whether the scenario treats the leader's machine as lost for good. */
   losesMachine = false;
   /** What the current event has shown to be lost, if it ends the wait for `losses`. */
   counted: readonly Loss[] = [];
-  #strikes: Strike[] = [];
+  /** The writes that an earlier round of a fault has taken. */
+  readonly countedBefore = new WeakSet<Write>();
+  #lastCount: readonly Loss[] = [];
+  /** The faults since the cluster last came to rest. */
+  strikes: Strike[] = [];
   #calledMs: number | undefined;
   #stepLine = 0;
   #hasRested = false;
@@ -65,15 +96,16 @@ export class Losses implements View {
 
   readonly follow: Follower = (event, line) => {
     const { written } = this.#data;
-    if (this.#hasRested) this.#strikes = [];
+    if (this.#hasRested) this.strikes = [];
     this.#hasRested = event.type === 'waited' && event.for === 'contents';
     if (this.counted.length > 0) this.counted = [];
     if (written?.answer === 'ok' && this.isAtRisk) written.excuse = 'at risk';
-    else if (event.type === 'call' && faultMethods.has(event.method)) this.#calledMs ??= event.atMs;
+    else if (beginsFault(event)) this.#calledMs ??= event.atMs;
     else if (event.type === 'fault') this.#takeFault(event, line);
     else if (event.type === 'step') [this.#stepLine, this.#calledMs] = [line, undefined];
     else if (event.type === 'scenario') this.losesMachine = event.steps.some((step) => step.do === 'countSurvivors');
     else if (event.type === 'waited' && event.for === 'losses') this.#count(event.since);
+    else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#closeRound();
     else if (event.type === 'observed' && event.what === WRITTEN_OFF) this.#writeOff();
   };
 
@@ -85,33 +117,30 @@ export class Losses implements View {
   /** Groups lost writes by their faults. */
   of(writes: readonly Write[]): readonly Loss[] {
     const inOrder = writes.toSorted((one, other) => one.due - other.due);
-    return [...grouped(inOrder, (write) => this.#causeOf(write) ?? 'no fault')].map(([cause, own]) => {
-      const strike = cause === 'no fault' ? undefined : cause;
-      const endMs = Math.max(strike?.atMs ?? 0, own.at(-1)?.dueMs ?? 0);
-      return { strike, writes: own, spanMs: endMs - own[0].dueMs };
-    });
+    const byCause = grouped(inOrder, (write) => this.#causeOf(write) ?? 'no fault');
+    return [...byCause].map(([cause, own]) => lossBy(cause === 'no fault' ? undefined : cause, own));
   }
 
   /** The next fault if the write is within its budget. Otherwise one that was in force, the next, or else the last. */
   #causeOf({ dueMs }: Write): Strike | undefined {
-    const next = this.#strikes.find(({ atMs }) => atMs >= dueMs);
+    const next = this.strikes.find(({ atMs }) => atMs >= dueMs);
     if (next !== undefined && next.atMs - dueMs <= next.lostMs) return next;
-    const last = this.#strikes.findLast(({ atMs }) => atMs < dueMs);
+    const last = this.strikes.findLast(({ atMs }) => atMs < dueMs);
     return last !== undefined && dueMs <= last.endedMs ? last : (next ?? last);
   }
 
   #takeFault(event: FaultEvent & HistoryEvent, line: number): void {
     const atMs = this.#calledMs ?? event.atMs;
     this.#calledMs = undefined;
-    if (this.#outages.isFaultless) for (const each of this.#strikes) each.endedMs = Math.min(each.endedMs, event.atMs);
+    if (this.#outages.isFaultless) for (const each of this.strikes) each.endedMs = Math.min(each.endedMs, event.atMs);
     if (event.edge === 'ends') return;
     const fault = this.losesMachine ? MACHINE_LOSS : event.fault;
-    const last = this.#strikes.at(-1);
+    const last = this.strikes.at(-1);
     const isSpreading =
       last?.fault === fault && last.endedMs > atMs && (last.line > this.#stepLine || this.losesMachine);
     if (isSpreading) return;
     const { lostMs = 0 } = allowanceFor(this.#budget, fault);
-    this.#strikes.push({ fault, line, atMs, lostMs, endedMs: Number.POSITIVE_INFINITY });
+    this.strikes.push({ fault, line, atMs, knownMs: event.atMs, lostMs, endedMs: Number.POSITIVE_INFINITY });
     if (lostMs > 0) this.#putAtRisk(atMs - lostMs);
   }
 
@@ -123,6 +152,10 @@ export class Losses implements View {
     }
   }
 
+  #closeRound(): void {
+    for (const { writes } of this.#lastCount) for (const write of writes) this.countedBefore.add(write);
+  }
+
   #writeOff(): void {
     for (const set of this.#data.sets) for (const write of set.copy().misses()) write.excuse = 'lost';
     this.#data.gap = undefined;
@@ -130,9 +163,11 @@ export class Losses implements View {
 
   /** A loss beyond the budget is demanded again in full, so that the usual checks report it. */
   #count(since: number): void {
-    const { sets } = this.#data;
-    const answered = sets.filter((set) => set.copy().called > since);
-    this.counted = this.of(answered.flatMap((set) => set.copy().misses()));
+    const { sets, fetches } = this.#data;
+    const unlisted = sets.flatMap((set) => (set.copy().called > since ? set.copy().misses() : []));
+    const withoutValue = fetches.failing(since).flatMap(({ write, state }) => (state === 'wrong' ? [] : write));
+    this.counted = this.of([...new Set([...unlisted, ...withoutValue])]);
+    this.#lastCount = this.counted;
     for (const { writes } of this.counted.filter(isWithinBudget)) for (const write of writes) write.excuse = 'lost';
     for (const set of sets) {
       set.isAtRisk = false;

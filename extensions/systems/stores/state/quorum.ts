@@ -5,6 +5,7 @@
  */
 
 import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
+import { durations } from '../../../host/durations.ts';
 import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
 import { asReplicated, asSharded, quorumOf, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
@@ -150,12 +151,12 @@ export function mustAnswerReads(driver: Store, outages: Outages): boolean {
   return !isLeaderless(driver) || outages.members.length - ableToLead(driver, outages).length <= 1;
 }
 
-/** How long writes are watched without a quorum. Systems that give up on their replicas commonly do so within ten seconds. */
+/** How long writes are watched without a quorum. */
 export function longestOutageMs({ writeTimeoutMs, settleMs }: Store): number {
-  return writeTimeoutMs ?? Math.min(settleMs, 12_000);
+  return writeTimeoutMs ?? durations.outages.withoutQuorumMs(settleMs);
 }
 
-/** How long a node is away in a long outage. Stores commonly keep what a node misses for some seconds, or up to a size. */
+/** How long a node is away in a long outage. */
 export function longOutageMs({ outageMs, settleMs }: Store): number {
-  return outageMs ?? Math.min(4 * settleMs, 20_000);
+  return outageMs ?? durations.outages.longMs(settleMs);
 }

@@ -1,12 +1,10 @@
 /** Defines the workload of keys with a time to live. A read must have such a key until that time has passed. */
 
+import { durations } from '../../../host/durations.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import type { Workload } from './workload.ts';
 
-/** Most keys expire within a scenario, some of them while a node is away. The others show a fault that expires keys early. */
-const LIVES_MS = [2000, 5000, 2000, 3_600_000];
-/** Stores round their times, and count them by another clock than the history's. */
-const ROUNDING_MS = 100;
+const { livesMs, expiryRoundingMs } = durations.load;
 
 /** Keys that the store removes by itself. Each is written once. */
 export const expiry: Workload = {
@@ -18,7 +16,7 @@ export const expiry: Workload = {
   writes(store) {
     let count = 0;
     return () => {
-      const [key, ttlMs = 0] = [`x${++count}`, LIVES_MS[count % LIVES_MS.length]];
+      const [key, ttlMs = 0] = [`x${++count}`, livesMs[count % livesMs.length]];
       return { method: 'writeExpiring', args: [key, ttlMs], send: () => store.writeExpiring?.(key, ttlMs) };
     };
   },
@@ -30,7 +28,7 @@ export const expiry: Workload = {
   },
   changeOf: ({ method, args: [key, ttlMs] = [] }) =>
     method === 'writeExpiring'
-      ? { key: String(key), item: String(key), keptMs: Number(ttlMs) - ROUNDING_MS }
+      ? { key: String(key), item: String(key), keptMs: Number(ttlMs) - expiryRoundingMs }
       : undefined,
   keyOf: (key) => key,
 };

@@ -1,16 +1,21 @@
 /**
- * Cuts a history into episodes, which are the rows of a report's table. An episode begins with a fault on a cluster that
- * has none, and lasts until the next one begins or the cluster has come to rest. An operator's procedure is an episode
+ * Cuts a history into episodes, and names the row of the table that they belong to. An episode begins when the kit asks
+ * for a fault on a cluster that has none, and lasts until the next one begins or the cluster has come to rest. An operator's procedure is an episode
  * too, to which the faults that interrupt it belong.
  */
 
+import { sumOf } from '../../../../../model/util/lists.ts';
 import type { CheckContext, Follower, View } from '../../../history/checker.ts';
 import type { FaultEvent, ScenarioBegins } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
+import type { Restarts } from '../../driver/restarts.ts';
 import { faults } from '../../faults/index.ts';
-import { Losses } from '../../state/losses.ts';
+import { beginsFault, Losses, NEXT_ROUND } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { type Milestone, Progress } from '../../state/progress.ts';
+import { Reaction } from '../../state/reaction.ts';
+import { Rounds } from '../../state/rounds.ts';
+import type { Moment } from '../../state/stalls.ts';
 import { Hits, targets } from '../hits.ts';
 
 /** The steps that are no fault's, but stop a node. */
@@ -21,27 +26,39 @@ const ownSteps: Readonly<Record<string, string>> = {
   replace: 'lost its disk',
 };
 
-/** An event by its place and its time. */
-export interface Moment {
-  readonly line: number;
-  readonly atMs: number;
-}
+/** Why a node has to be started again, as {@link Restarts} names the causes. */
+type Cause = keyof Restarts | 'by an operator';
+
+/** The causes of the faults that stop a node. Any other stop is an operator's. */
+const causes: Readonly<Record<string, Cause>> = { crash: 'afterCrash', power: 'afterPowerLoss' };
 
 /** One or more faults that were in force without a break. */
 export interface Episode {
   readonly began: Moment;
   /** When the last of its faults ended. */
   ended?: Moment;
+  /** When a full disk got room again. The fault stays on record until the kit knows whether the server needs a restart. */
+  relieved?: Moment;
+  /** Whether the kit has chosen its length, which it does not for a shutdown or the replacement of a disk. */
+  isLasting?: boolean;
+  /** Whether the kit ended it before the store had answered it, or had had its time for that. */
+  isBrief?: boolean;
+  /** The nodes that were stopped, and so need a start. */
+  readonly starts: Map<string, Cause>;
   /** The names of its faults. */
   readonly faults: Set<string>;
   /** What its steps have done, in words, each with the nodes at which it was aimed. */
-  readonly aims: Map<string, { readonly nodes: readonly string[]; readonly target: string }>;
+  readonly aims: Map<string, { readonly nodes: readonly string[]; readonly target: string; readonly fault: string }>;
   /** All nodes that had a fault, also those that a step has stopped on its way. */
   readonly nodes: Set<string>;
   /** The procedure that ran in it, with what has become of that. */
   readonly procedure?: { readonly name: string; readonly reached: Set<Milestone['is']> };
   /** What has made it harder to catch up, in words that follow the fault's. */
   readonly hardships: Set<string>;
+}
+
+function newEpisode(began: Moment): Episode {
+  return { began, starts: new Map(), faults: new Set(), aims: new Map(), nodes: new Set(), hardships: new Set() };
 }
 
 /** The episodes since the cluster last came to rest. */
@@ -53,23 +70,32 @@ export class Episodes implements View {
   readonly #hits: Hits;
   readonly #losses: Losses;
   readonly #progress: Progress;
+  readonly #reaction: Reaction;
+  readonly #rounds: Rounds;
 
   constructor(private readonly context: CheckContext) {
     this.#outages = context.view(Outages);
     this.#hits = context.view(Hits);
     this.#losses = context.view(Losses);
     this.#progress = context.view(Progress);
+    this.#reaction = context.view(Reaction);
+    this.#rounds = context.view(Rounds);
   }
 
   readonly follow: Follower = (event, line) => {
     if (this.#isOver) this.all = [];
     this.#isOver =
-      event.type === 'ended' || (event.type === 'waited' && event.for === 'contents' && !this.isAmidProcedure);
+      event.type === 'ended' ||
+      (event.type === 'observed' && event.what === NEXT_ROUND) ||
+      (event.type === 'waited' && event.for === 'contents' && !this.isAmidProcedure);
     const { reached } = this.#progress;
     if (event.type === 'scenario') this.#steps = event.steps;
     else if (reached) this.#takeMilestone(reached, { line, atMs: event.atMs });
     else if (event.type === 'fault') this.#take(event, { line, atMs: event.atMs });
-    else if (event.type === 'step' && this.#steps[event.step]?.do === 'outlast') this.#harden(' for long');
+    else if (beginsFault(event)) this.#open({ line, atMs: event.atMs });
+    else if (event.type === 'exited') this.current?.starts.set(event.node, 'afterExit');
+    else if (event.type === 'step' && this.#steps[event.step]?.do === 'outlast') this.#noteLongOutage();
+    else if (event.type === 'call' && event.method === 'fillDisk') this.#relieve({ line, atMs: event.atMs });
     else if (event.type === 'call' && event.method === 'compact') this.#harden(', and the log was discarded');
   };
 
@@ -83,22 +109,51 @@ export class Episodes implements View {
     return this.all.at(-1);
   }
 
-  /** The episode in the words of its row; undefined if it has none. */
-  titleOf(episode: Episode): string | undefined {
-    const { aims, nodes, faults: names, procedure, hardships } = episode;
-    const [first, ...others] = aims;
-    if (procedure) return this.#titleOfProcedure(procedure, first?.[0]);
-    if (first === undefined) return undefined;
+  /** The row of all episodes since the last rest; undefined if they have none. */
+  get title(): string | undefined {
+    const [first, ...later] = this.all.filter(({ aims }) => aims.size > 0);
+    const [aimed, ...others] = first?.aims ?? [];
+    const procedure = this.all.findLast((each) => each.procedure)?.procedure;
+    if (procedure) return this.#titleOfProcedure(procedure, aimed?.[0]);
+    if (first === undefined || aimed === undefined) return undefined;
     if (this.#losses.losesMachine) {
-      const lag = this.#steps.flatMap((step) => ('ms' in step && names.has('partition') ? Number(step.ms) : []))[0];
+      const lag = this.#steps.flatMap((step) =>
+        'ms' in step && first.faults.has('partition') ? Number(step.ms) : [],
+      )[0];
       return `the leader's machine was lost for good${lag === undefined ? '' : `, after ${seconds(lag)} without a link`}`;
     }
+    // The nodes of the earlier fault may still be starting, so the cost is not that of either fault alone.
+    if (later.length > 0) return 'a fault came before the last one had healed';
     if (others.length > 0) return 'several faults overlapped';
-    // The nodes of the earlier fault may still be starting, so the cost is not that of this fault alone.
-    if (this.all.slice(0, this.all.indexOf(episode)).some((each) => each.aims.size > 0))
-      return 'a fault came before the last one had healed';
-    const [what, aim] = first;
-    return `${this.#outages.members.length === 1 ? 'the node' : aim.target} ${what}${[...hardships].join('')}${nodes.size > aim.nodes.length ? ', and another node crashed' : ''}`;
+    const [what, aim] = aimed;
+    const who = this.#outages.members.length === 1 ? 'the node' : aim.target;
+    const length = first.isBrief && first.hardships.size === 0 ? ' briefly' : '';
+    const further = first.nodes.size > aim.nodes.length ? ', and another node crashed' : '';
+    return `${who} ${what}${length}${[...first.hardships].join('')}${further}`;
+  }
+
+  /** Whether that row is one for several faults. */
+  get isMixed(): boolean {
+    return sumOf(this.all.map(({ aims }) => aims.size)) > 1;
+  }
+
+  /** The name under which a budget knows that row, if it has only one fault. */
+  get fault(): string | undefined {
+    if (this.all.some(({ procedure }) => procedure)) return 'procedure';
+    const [name, ...others] = new Set(this.all.flatMap(({ aims }) => [...aims.values()].map(({ fault }) => fault)));
+    return others.length === 0 ? name : undefined;
+  }
+
+  /** The long outages of the table need no words for their length, since all its faults last as long as they matter. */
+  #noteLongOutage(): void {
+    if (!this.#rounds.includes(this.context.step + 1)) this.#harden(' for long');
+  }
+
+  #relieve(now: Moment): void {
+    const { current } = this;
+    const hasOnlyFullDisks =
+      this.#outages.all.every(({ effect }) => effect === 'unreliable') && this.#outages.links.length === 0;
+    if (current !== undefined && current.ended === undefined && hasOnlyFullDisks) current.relieved ??= now;
   }
 
   #harden(words: string): void {
@@ -115,33 +170,62 @@ export class Episodes implements View {
   #takeMilestone({ name, is }: Milestone, began: Moment): void {
     if (is === 'step' && this.current?.procedure === undefined) {
       const procedure = { name, reached: new Set<Milestone['is']>() };
-      this.all.push({ began, faults: new Set(), aims: new Map(), nodes: new Set(), hardships: new Set(), procedure });
+      this.all.push({ ...newEpisode(began), procedure });
     }
     this.current?.procedure?.reached.add(is);
   }
 
-  #take(event: FaultEvent, now: Moment): void {
-    let { current } = this;
-    if (event.edge === 'ends') {
-      if (current && this.#outages.isFaultless) current.ended ??= now;
-      return;
-    }
-    if (current === undefined || current.ended !== undefined) {
-      current = { began: now, faults: new Set(), aims: new Map(), nodes: new Set(), hardships: new Set() };
-      this.all.push(current);
-    }
-    current.faults.add(event.fault);
-    for (const node of event.nodes) current.nodes.add(node);
-    const what = this.#aimOfStep(event.fault);
-    const nodes = this.#outages.under(event.fault);
-    if (what !== undefined && nodes.length > (current.aims.get(what)?.nodes.length ?? 0))
-      current.aims.set(what, { nodes, target: targets[this.#hits.targetOf(nodes) ?? 'node'] });
+  #open(now: Moment): Episode {
+    const { current } = this;
+    if (current !== undefined && current.ended === undefined) return current;
+    const episode = newEpisode(now);
+    this.all.push(episode);
+    return episode;
   }
 
-  /** A step may crash nodes on its way, as to make room on a disk. Only the fault that it is about names the row. */
+  #take(event: FaultEvent, now: Moment): void {
+    if (event.edge === 'ends') {
+      if (this.current && this.#outages.isFaultless) this.#end(this.current, now);
+      return;
+    }
+    const episode = this.#open(now);
+    const { fault } = event;
+    episode.faults.add(fault);
+    for (const node of event.nodes) episode.nodes.add(node);
+    const what = this.#aimOfStep(fault);
+    if (event.effect === 'stopped') for (const node of event.nodes) this.#noteStop(episode, node, fault);
+    const nodes = this.#outages.under(fault);
+    if (what !== undefined && nodes.length > (episode.aims.get(what)?.nodes.length ?? 0))
+      episode.aims.set(what, { nodes, target: targets[this.#hits.targetOf(nodes) ?? 'node'], fault });
+  }
+
+  /** The kit kills a server that outlives its full disk, and the row must not pass that off as the disk's doing. */
+  #noteStop(episode: Episode, node: string, fault: string): void {
+    if (episode.starts.has(node)) return;
+    const isFull = this.#outages.nodes('unreliable').includes(node);
+    if (isFull) episode.hardships.add(', and was then killed');
+    episode.starts.set(node, isFull ? 'by an operator' : (causes[fault] ?? 'by an operator'));
+  }
+
+  #end(episode: Episode, now: Moment): void {
+    const lasts = (name: string): boolean =>
+      faults.some((each) => each.name === name && each.actions[0]?.endedBy !== undefined);
+    episode.isLasting ??= [...episode.aims].every(([what, { fault }]) => lasts(fault) && what !== ownSteps.replace);
+    episode.ended ??= now;
+    episode.isBrief ??= episode.isLasting && !this.#reaction.wasComplete;
+  }
+
+  /**
+   * A step may crash nodes on its way, as to make room on a disk. Only the fault that it is about names the row. The step
+   * `findWorstLoss` is about the faults of the steps that it repeats.
+   */
   #aimOfStep(name: string): string | undefined {
-    const step = this.#steps[this.context.step]?.do ?? '';
-    const fault = faults.find(({ actions }) => actions.some((action) => action.name === step));
-    return fault?.name === name ? fault.incident : ownSteps[step];
+    const { step: index } = this.context;
+    const isRepeating = this.#steps[index]?.do === 'findWorstLoss';
+    const steps = this.#steps.slice(isRepeating ? 0 : index, index + 1).map((step) => step.do);
+    const fault = faults.find(
+      (each) => each.name === name && each.actions.some((action) => steps.includes(action.name)),
+    );
+    return fault ? fault.incident : steps.map((step) => ownSteps[step]).find(Boolean);
   }
 }

@@ -1,88 +1,75 @@
 /**
- * Fills the table with which the report on a store begins. For each episode it says how many acknowledged writes were
- * lost, for how long writes stalled, and how the cluster came back to normal. It also judges the loss of the leader's
- * machine by the budget.
+ * Fills the table with which the report on a store begins. The faults between two rests of the cluster make one
+ * occurrence of one row, so all its cells come from the same faults: how many acknowledged writes were lost, for how long
+ * writes stalled, and how the cluster came back to normal.
  */
 
-import type { Cost } from '../../../../../engine/search/index.ts';
-import { amount, figure } from '../../../../../reports/cases/figures.ts';
-import type { CheckContext, CostProof, Follower } from '../../../history/checker.ts';
+import type { CheckContext, Follower } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
-import { seconds } from '../../../history/run.ts';
-import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
-import { asReplicated, quorumOf, replicationOf } from '../../driver/design.ts';
+import { MACHINE_LOSS } from '../../driver/budget.ts';
+import { asReplicated, replicationOf } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import type { StoreCheck } from '../../goals/shorthands.ts';
+import { situations } from '../../goals/situations.ts';
 import { lostIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
-import { type Dataset, nameOf, someOf, type Write } from '../../state/dataset.ts';
-import { isWithinBudget, type Loss, Losses } from '../../state/losses.ts';
+import type { Write } from '../../state/dataset.ts';
+import { isWithinBudget, type Loss, Losses, NEXT_ROUND } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook, toleratedOutages } from '../../state/quorum.ts';
-import { type Episode, Episodes, type Moment } from './episodes.ts';
-import { Recovery } from './recovery.ts';
-import { type Stall, Stalls } from './stalls.ts';
+import { Reaction } from '../../state/reaction.ts';
+import { Rounds } from '../../state/rounds.ts';
+import { type Moment, type Stall, Stalls } from '../../state/stalls.ts';
+import { Survivors } from '../../state/survivors.ts';
+import type { LossBound } from '../../state/worstLoss.ts';
+import { type Cell, cell, costsOf, harms, lossCell, type Row, stallCell, UNBOUNDED } from './cells.ts';
+import { type Episode, Episodes } from './episodes.ts';
+import { beyondBudgetOfLeader, beyondBudgetOfOneNode, tellLostDisk } from './lostDisk.ts';
+import { type Ending, Recovery } from './recovery.ts';
+import { StallBudget } from './stallBudget.ts';
 
-type Cell = Omit<Cost<CostProof>, 'column'>;
-
-/** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
-const UNBOUNDED = 1e9;
-
-/** Data that nobody can read ranks between no loss and the loss of one write. */
-const UNREADABLE = 0.5;
-
-/** A stall across the end of a briefer fault may be an ordinary pause between two acknowledgements. */
-const BRIEF_MS = 500;
-
-/** The methods by which a driver does an operator's work. */
-const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget', 'runRecovery']);
-
-function cell(text: string, harm: number, ...lines: readonly number[]): Cell {
-  return { text, harm, evidence: { lines } };
+/** One occurrence of a row. Which bound its loss is may depend on later rounds, so it is worded when the scenario ends. */
+interface Occurrence extends Omit<Row, 'lost'> {
+  readonly title: string;
+  readonly fault: string | undefined;
+  /** Undefined if nothing could be read. */
+  readonly losses: readonly Loss[] | undefined;
+  /** Undefined if the rounds of the scenario decide it. */
+  readonly bound: LossBound | undefined;
+  /** Whether its scenario is there to fill this row. */
+  readonly isOwn: boolean;
+  readonly ending: Ending;
+  readonly lines: readonly number[];
 }
 
-function lossCell(losses: readonly Loss[], ...lines: readonly number[]): Cell {
-  const writes = losses.flatMap((loss) => loss.writes);
-  const [oldest, newest] = [writes[0], writes.at(-1)];
-  if (oldest === undefined || newest === undefined) return cell('none', 0, ...lines);
-  const span = seconds(Math.max(...losses.map(({ spanMs }) => spanMs)));
-  const when = losses.some(({ strike }) => strike) ? `, the last ${span}` : writes.length > 1 ? `, over ${span}` : '';
-  const text = `${figure(writes.length)}${when}${losses.every(isWithinBudget) ? ' (within the budget)' : ''}`;
-  // A loss beyond the budget must not hide behind a larger count within it.
-  const harm = writes.length + (losses.every(isWithinBudget) ? 0 : UNBOUNDED);
-  const sentence = `${amount(writes.length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;
-  return { text, harm, evidence: { lines: [oldest.due, newest.due, ...lines], sentence } };
-}
-
-function stallCell({ ms, endMs, lines, wasHopeless, end }: Stall, { began, ended = began }: Episode): Cell {
-  if (end === 'never') return cell(`more than ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
-  if (end === 'with the fault' && wasHopeless) {
-    const afterMs = endMs - ended.atMs;
-    return cell(`until ${seconds(afterMs)} after the fault ended`, UNBOUNDED / 2 + afterMs, ...lines);
-  }
-  // A fault that was ended at once has not made the clients wait for its end.
-  const wasCutShort =
-    end === 'unseen' || (end === 'with the fault' && ended.atMs - began.atMs > Math.max(ms / 2, BRIEF_MS));
-  return cell(`${wasCutShort ? 'at least' : 'up to'} ${seconds(ms)}`, ms, ...lines);
-}
+const lengthOf = ({ from, to }: Stall): number => to.atMs - from.atMs;
 
 class Table {
+  /** Those of this scenario. */
+  #occurrences: Occurrence[] = [];
+  #scenario: string | undefined;
+  #hadLoad = false;
+  /** The lost writes that an occurrence of this scenario has counted. */
+  readonly #counted = new Set<Write>();
+  /** The losses within the budget since the last occurrence. */
+  #allowed: readonly Loss[] = [];
+  /** The stalls since then that are worth a look. */
+  #stallsSeen: Stall[] = [];
+  #longestMs = 0;
+  /** The last episode of the last occurrence. */
+  #told: Episode | undefined;
+  /** The episodes that left too few nodes to take a write. */
+  readonly #hopeless = new WeakSet<Episode>();
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #losses: Losses;
   readonly #episodes: Episodes;
   readonly #stalls: Stalls;
+  readonly #reaction: Reaction;
+  readonly #rounds: Rounds;
+  readonly #survivors: Survivors;
   readonly #recovery: Recovery;
-  /** The losses within the budget since the cluster last came to rest. */
-  #allowed: readonly Loss[] = [];
-  /** What was gone while the leader's machine was away, and the line of the last read that shows it. */
-  #withoutLeader: { readonly losses: readonly Loss[]; readonly line: number } | undefined;
-  #operatorLine = 0;
-  #stoppedLine = 0;
-  #steps = 0;
-  #isTold = false;
-  /** Whether the load has run in this scenario. */
-  #hadLoad = false;
+  readonly #budget: StallBudget;
 
   constructor(
     private readonly driver: Store,
@@ -92,144 +79,204 @@ class Table {
     this.#outages = context.view(Outages);
     this.#losses = context.view(Losses);
     this.#episodes = context.view(Episodes);
-    this.#stalls = new Stalls(driver, context);
+    this.#stalls = context.view(Stalls);
+    this.#reaction = context.view(Reaction);
+    this.#rounds = context.view(Rounds);
+    this.#survivors = context.view(Survivors);
     this.#recovery = new Recovery(driver, context);
+    this.#budget = new StallBudget(driver, context);
   }
 
   readonly follow: Follower = (event, line, call) => {
-    this.#stalls.take(event, line, call?.method);
-    if (this.#episodes.current?.began.line === line) this.#isTold = false;
-    if (event.type === 'call' && operatorMethods.has(event.method)) this.#operatorLine = line;
-    else if (event.type === 'fault' && event.edge === 'begins') [this.#stoppedLine, this.#isTold] = [line, false];
-    else if (event.type === 'scenario') [this.#steps, this.#hadLoad] = [event.steps.length, false];
+    this.#budget.follow(event, line, call);
+    this.#recovery.follow(event, line, call);
+    if (this.#stalls.ended) this.#takeStall(this.#stalls.ended);
+    if (event.type === 'call' || event.type === 'answer') return;
+    const now = { line, atMs: event.atMs };
+    const { counted } = this.#survivors;
+    if (counted?.line === line) this.context.suspect(...beyondBudgetOfLeader(this.driver, counted));
+    this.#noteHopelessness();
+    if (event.type === 'scenario') this.#begin(event.name);
+    else if (event.type === 'step' && !this.#rounds.isUnderWay) this.#fixBounds();
+    else if (event.type === 'waited') this.#waited(event, now);
     else if (event.type === 'observed' && event.what === 'load') this.#hadLoad = true;
-    else if (event.type === 'step' && event.step === this.#steps && this.#losses.losesMachine) this.#countSurvivors();
-    else if (event.type === 'ended') this.#tell(undefined, { line, atMs: event.atMs });
-    else if (event.type === 'waited') this.#waited(event, { line, atMs: event.atMs });
+    else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#close('level', this.#rounds.lastLosses, now);
+    else if (event.type === 'ended') this.#end(now, event.obstacle !== undefined);
   };
 
+  #begin(name: string | undefined): void {
+    this.#scenario = name;
+    this.#hadLoad = false;
+    this.#counted.clear();
+  }
+
+  /** The rounds of a measurement are over, and those of the next must not decide its bounds. */
+  #fixBounds(): void {
+    const { bound } = this.#rounds;
+    this.#occurrences = this.#occurrences.map((each) => ({ ...each, bound: each.bound ?? bound }));
+  }
+
+  #takeStall(stall: Stall): void {
+    const episode = this.#episodes.current;
+    if (episode === undefined || episode === this.#told || stall.to.line < (this.#episodes.all[0]?.began.line ?? 0))
+      return;
+    if (stall.atLeastMs > 0 || lengthOf(stall) >= this.#longestMs) this.#stallsSeen.push(stall);
+    this.#longestMs = Math.max(this.#longestMs, lengthOf(stall) + 1);
+  }
+
+  #noteHopelessness(): void {
+    const episode = this.#episodes.current;
+    if (episode === undefined || this.#outages.isFaultless) return;
+    if (outlook(this.driver, this.#outages) === 'need not' || this.#reaction.isHopeless) this.#hopeless.add(episode);
+  }
+
   #waited(wait: Waited, now: Moment): void {
-    if (wait.for === 'losses') this.#allowed = [...this.#allowed, ...this.#losses.counted.filter(isWithinBudget)];
-    const hasGivenUp = wait.for === 'service' && !this.#data.hasWrittenSince(wait.since);
-    if (wait.for === 'contents' || hasGivenUp) this.#tell(wait, now);
-  }
-
-  #tell(wait: Waited | undefined, now: Moment): void {
-    if (this.#isTold) return;
-    const lost = wait && this.#lostSince(wait.since);
-    if (wait?.isLate === false && lost?.length === 0 && this.#episodes.isAmidProcedure) return;
-    for (const episode of this.#episodes.all) {
-      const title = this.#episodes.titleOf(episode);
-      if (title === undefined) continue;
-      const unknown = cell('not measured', -1, episode.began.line);
-      const stall = this.#stalls.of(episode);
-      const isLast = episode === this.#episodes.current;
-      const unreadable = wait && cell('unknown: nothing can be read', UNREADABLE, now.line);
-      const idle = wait && !this.#hadLoad ? cell('no load ran', -0.5, episode.began.line) : undefined;
-      const overtaken = cell('another fault came first', -0.5, episode.began.line);
-      const usual = {
-        lost: lost ? lossCell(this.#lossesOf(episode, lost), episode.began.line, now.line) : unreadable,
-        stalled: stall ? stallCell(stall, episode) : idle,
-        back: isLast ? wait && this.#backToNormal(episode, wait, now, Boolean(lost?.length)) : overtaken,
-      };
-      const cells = this.#losses.losesMachine ? this.#withMachineLost(episode, stall) : usual;
-      this.context.incident(title, [
-        { column: 'acknowledged writes lost', ...(cells.lost ?? unknown) },
-        { column: 'writes stalled', ...(cells.stalled ?? unknown) },
-        { column: 'back to normal', ...(cells.back ?? unknown) },
-      ]);
+    if (wait.for === 'losses') {
+      this.#allowed = [...this.#allowed, ...this.#losses.counted.filter(isWithinBudget)];
+      if (this.#rounds.isUnderWay && this.#rounds.bound === 'known') this.context.saw(situations.lossIsBounded);
+    } else if (wait.for === 'service' && !this.#data.hasWrittenSince(wait.since)) {
+      this.#close('no service', this.#lostSince(wait.since), now);
+    } else if (wait.for === 'contents') {
+      const losses = this.#lostSince(wait.since);
+      const goesOn = !wait.isLate && losses?.length === this.#allowed.length && this.#episodes.isAmidProcedure;
+      if (!goesOn) this.#close(wait.isLate ? 'late' : 'level', losses, now);
     }
-    [this.#isTold, this.#allowed, this.#withoutLeader] = [true, [], undefined];
   }
 
-  /** The losses that the budget does not allow; undefined if nothing could be read. */
+  /** What the application cannot read, within the budget or not; undefined if nothing could be read. */
   #lostSince(since: number): readonly Loss[] | undefined {
-    const { sets, ids, fetches } = this.#data;
+    const data = this.#data;
     const witnesses = asReplicated(this.driver) ? this.#outages.members.length : Number.POSITIVE_INFINITY;
-    if (ids.copy().called <= since && ids.nodeCopies(since).length < witnesses) return undefined;
-    const values = fetches.failing(since).map(({ write }) => write);
-    const writes = new Set([...sets.flatMap((set) => lostIn(set, since, witnesses)), ...values]);
-    return this.#losses.of([...writes].filter(({ answer }) => answer === 'ok'));
+    if (data.ids.copy().called <= since && data.ids.nodeCopies(since).length < witnesses) return undefined;
+    const unlisted = data.sets.flatMap((set) => lostIn(data, set, since, witnesses));
+    return this.#withAllowed([...unlisted, ...data.fetches.failing(since).map(({ write }) => write)]);
   }
 
-  #lossesOf(episode: Episode, lost: readonly Loss[]): readonly Loss[] {
-    const isOwn = ({ strike }: Loss): boolean =>
-      this.#episodes.all.findLast(({ began }) => began.line <= (strike?.line ?? Number.POSITIVE_INFINITY)) === episode;
-    return [...this.#allowed, ...lost].filter(isOwn);
-  }
-
-  /** The time runs from the end of the faults until the kit has read all data, so it is an upper bound. */
-  #backToNormal({ began, ended = began }: Episode, wait: Waited, now: Moment, hasLost: boolean): Cell {
-    const ms = now.atMs - ended.atMs;
-    const lines = [ended.line, now.line];
-    if (wait.for === 'service' || (wait.isLate && !hasLost)) {
-      const behind = wait.for === 'contents' ? this.#recovery.behind(wait) : [];
-      const text = behind.length > 0 ? `${someOf(behind)} did not catch up in` : 'not within';
-      return cell(`${text} ${seconds(ms)}`, UNBOUNDED + ms, ...lines);
-    }
-    const hadHelp = this.#operatorLine > began.line;
-    const how = hadHelp ? 'with an operator' : 'by itself';
-    // After a loss the kit has waited for the lost writes, which says nothing of the recovery.
-    if (hasLost) return cell(`${how}, without those writes`, UNBOUNDED / 2, ...lines);
-    const way = this.#recovery.wayIn(this.#episodes.all);
-    const copy = way === undefined ? '' : way.isFull ? ', by a full copy' : ', incrementally';
-    // A full copy grows with the data, so it outweighs the quicker catch-ups in its row.
-    const harm = ms + (hadHelp ? UNBOUNDED / 4 : 0) + (way?.isFull ? UNBOUNDED / 8 : 0);
-    return cell(`${how}, within ${seconds(ms)}${copy}`, harm, ...lines, ...(way?.lines ?? []));
-  }
-
-  #withMachineLost(episode: Episode, stall: Stall | undefined) {
-    const [gone, { line }] = [this.#withoutLeader, episode.began];
-    const lost = gone && lossCell(gone.losses, line, gone.line);
-    const operator = cell('needs an operator', UNBOUNDED / 2, line);
-    if (replicationOf(this.driver).fixedLeader !== undefined || toleratedOutages(this.driver) === 0)
-      return { lost, stalled: cell('no failover', UNBOUNDED, line), back: operator };
-    if (stall === undefined || stall.end === 'unseen')
-      return { lost, stalled: stall && stallCell(stall, episode), back: undefined };
-    const back = stall.end === 'by itself' ? cell('needs a new node', UNBOUNDED / 4, line) : operator;
-    return { lost, stalled: stallCell(stall, episode), back };
-  }
-
-  /** Counts by the application's read if the others can serve, and else by their copies. The healing then brings the leader back. */
-  #countSurvivors(): void {
-    const { ids, sets } = this.#data;
-    const stopped = this.#outages.nodes('stopped');
-    const others = this.#outages.members.filter((node) => !stopped.includes(node));
-    const isFresh = (node: string | undefined): boolean =>
-      sets.every((set) => set.copy(node).called > this.#stoppedLine);
-    const readers = outlook(this.driver, this.#outages) === 'need not' ? others : [undefined];
-    if (stopped.length === 0 || !readers.every(isFresh)) return;
-    // A follower may hide the latest writes until the next one tells it that a quorum has them.
-    const before = quorumOf(this.driver) > 1 ? (this.#lastBefore(ids) ?? 0) : this.#stoppedLine;
-    const isGone = (set: Dataset, write: Write): boolean => readers.every((node) => !set.copy(node).shows(write));
-    const gone = sets.flatMap((set) =>
-      set
-        .copy(readers[0])
-        .misses(before)
-        .filter((write) => isGone(set, write)),
+  /**
+   * What the application's latest reads lack, for a scenario that has ended before its check. A read that may lag counts
+   * only if it shows a write from after the fault.
+   */
+  #lostSoFar(began: Moment): readonly Loss[] | undefined {
+    const { sets, ids } = this.#data;
+    const isCurrent =
+      this.driver.staleReads !== true || ids.due.some((write) => write.called > began.line && ids.copy().shows(write));
+    const copies = sets.map((set) => set.copy()).filter(({ called }) => isCurrent && called > began.line);
+    const losses = this.#withAllowed(
+      copies.flatMap((copy) => copy.misses(this.driver.staleReads ? began.line : copy.called)),
     );
-    const losses = this.#losses.of(gone);
-    this.#withoutLeader = { losses, line: ids.copy(readers[0]).answered };
-    if (readers === others) this.#judgeMachineLoss(losses);
+    return losses.length > 0 ? losses : undefined;
   }
 
-  #lastBefore({ due }: Dataset): number | undefined {
-    return due.findLast((write) => write.due < this.#stoppedLine)?.called;
+  #withAllowed(writes: readonly Write[]): readonly Loss[] {
+    const fresh = [...new Set(writes)].filter((write) => write.answer === 'ok' && !this.#counted.has(write));
+    return [...this.#allowed, ...this.#losses.of(fresh)];
   }
 
-  /** Without a failover no read of the application can show this loss, and only a budget makes it a violation. */
-  #judgeMachineLoss(losses: readonly Loss[]): void {
-    const { lostMs } = allowanceFor(this.driver.budget, MACHINE_LOSS);
-    const beyond = losses.find((loss) => !isWithinBudget(loss));
-    if (lostMs === undefined || beyond === undefined) return;
-    const { writes, spanMs, strike } = beyond;
-    this.context.suspect({
-      property: 'DU-1',
-      kind: 'machine loss beyond the budget',
-      message: `no other node holds ${amount(writes.length, 'write')} that the leader acknowledged in its last ${seconds(spanMs)}, and the budget for ${MACHINE_LOSS} is ${seconds(lostMs)}`,
-      lost: writes.map(nameOf),
-      lines: [writes[0]?.due ?? 0, strike?.line ?? 0, this.#withoutLeader?.line ?? 0],
+  /** Makes an occurrence of the episodes since the last one. */
+  #close(ending: Ending, losses: readonly Loss[] | undefined, now: Moment): void {
+    const episodes = this.#episodes.all;
+    const [first] = episodes;
+    const title = this.#episodes.title;
+    const { current } = this.#stalls;
+    const stalls = [...this.#stallsSeen, ...(ending === 'no service' && current ? [current] : [])];
+    const isNew = first !== undefined && episodes.at(-1) !== this.#told;
+    this.#told = episodes.at(-1);
+    this.#allowed = [];
+    this.#stallsSeen = [];
+    this.#longestMs = 0;
+    if (!isNew) return;
+    for (const write of losses?.flatMap(({ writes }) => writes) ?? []) this.#counted.add(write);
+    const stalled = this.#stallCell(stalls, ending, title) ?? this.#withoutStall(first);
+    if (title === undefined) return;
+    const back = this.#recovery.cellOf(episodes, ending, now, this.#counted.size > 0);
+    const isExact = ending !== 'cut short' && losses?.every(({ strike }) => strike === undefined);
+    const isMeasured = this.#rounds.isUnderWay || (ending !== 'level' && this.#rounds.includes(this.context.step));
+    const bound = this.#rounds.isUnderWay && ending !== 'cut short' ? undefined : isExact ? 'known' : 'at least';
+    const isOwn = isMeasured || this.#episodes.fault === 'procedure';
+    const usual = {
+      title,
+      fault: this.#episodes.fault,
+      losses,
+      stalled,
+      back,
+      ending,
+      bound,
+      isOwn,
+      lines: [first.began.line, now.line],
+    } as const;
+    this.#occurrences.push(this.#losses.losesMachine ? this.#withMachineLost(usual, first) : usual);
+  }
+
+  /** Each stall is judged, and put down to the first episode that had not ended when it began. */
+  #stallCell(stalls: readonly Stall[], ending: Ending, title: string | undefined): Cell | undefined {
+    const episodes = this.#episodes.all;
+    const cells = stalls.flatMap((stall) => {
+      const begun = episodes.filter(({ began }) => began.line < stall.to.line);
+      const episode = begun.find(({ ended }) => ended === undefined || ended.line > stall.from.line) ?? begun.at(-1);
+      if (episode === undefined) return [];
+      const next = episodes[episodes.indexOf(episode) + 1];
+      this.#budget.judge(stall, episode, title ?? 'a fault came', next?.began.atMs ?? Number.POSITIVE_INFINITY);
+      const last = begun.at(-1) ?? episode;
+      const fault = {
+        began: episode.began,
+        ended: last.relieved ?? last.ended,
+        isLasting: last.isLasting === true,
+        wasHopeless: this.#hopeless.has(last),
+        isMixed: this.#episodes.isMixed,
+      };
+      return stallCell(stall, fault, ending === 'no service');
     });
+    return cells.reduce<Cell | undefined>(
+      (worst, each) => (worst && worst.harm >= each.harm ? worst : each),
+      undefined,
+    );
+  }
+
+  #withoutStall({ began }: Episode): Cell {
+    return this.#hadLoad ? cell('unknown', harms.unknown, began.line) : cell('no load ran', harms.idle, began.line);
+  }
+
+  /** The leader returns in the end, so the cells tell what was seen while it was away. */
+  #withMachineLost(usual: Occurrence, { began, ended }: Episode): Occurrence {
+    const { counted } = this.#survivors;
+    const lost = {
+      ...usual,
+      fault: MACHINE_LOSS,
+      losses: counted?.losses,
+      lines: [began.line, counted?.readLine ?? began.line],
+    };
+    const operator = cell('needs an operator', UNBOUNDED / 2, began.line);
+    if (replicationOf(this.driver).fixedLeader !== undefined || toleratedOutages(this.driver) === 0)
+      return { ...lost, stalled: cell('no failover', UNBOUNDED, began.line), back: operator };
+    if (ended === undefined) return { ...lost, back: cell('unknown', harms.unknown, began.line) };
+    const hasFailedOver = usual.stalled.ms?.atMost !== undefined;
+    return { ...lost, back: hasFailedOver ? cell('needs a new node', UNBOUNDED / 4, began.line) : operator };
+  }
+
+  #end(now: Moment, isCutShort: boolean): void {
+    const { driver, context } = this;
+    const first = this.#episodes.all[0];
+    if (first !== undefined) this.#close('cut short', this.#lostSoFar(first.began), now);
+    const occurrences = this.#occurrences.splice(0);
+    for (const each of occurrences) this.#tell(each);
+    if (context.step < 0) return;
+    if (isCutShort && occurrences.length === 0 && this.#rounds.isPlanned && this.#scenario !== undefined) {
+      const unknown = cell('unknown', harms.unknown, now.line);
+      const lost = cell('unknown: the scenario ended before its fault', harms.unknown, now.line);
+      context.incident(this.#scenario, costsOf({ lost, stalled: unknown, back: unknown }));
+    }
+    if (this.#rounds.isPlanned) context.suspect(...beyondBudgetOfOneNode(driver));
+    tellLostDisk(driver, context, now.line);
+  }
+
+  #tell({ title, fault, losses, bound, isOwn, ending, stalled, back, lines }: Occurrence): void {
+    // A scenario that only happened to have this fault, and has shown nothing yet, must not blot out those that have.
+    if (ending === 'cut short' && losses === undefined && !isOwn) return;
+    const reason = ending === 'cut short' ? 'the scenario ended first' : 'nothing can be read';
+    const lost = losses
+      ? lossCell(losses, bound ?? this.#rounds.bound, ...lines)
+      : cell(`unknown: ${reason}`, harms.unknownLoss, ...lines);
+    this.context.incident(title, costsOf({ lost, stalled, back }), { fault });
   }
 }
 

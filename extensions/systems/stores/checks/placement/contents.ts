@@ -5,6 +5,7 @@
 
 import { countOf } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
+import { durations } from '../../../../host/durations.ts';
 import type { Checker, Violation } from '../../../history/checker.ts';
 import type { HistoryEvent, Waited } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
@@ -69,7 +70,7 @@ function replicaContents(driver: Sharded): Checker {
       const found = shortfallOf(short[0], set, layout);
       const message = `all replicas are listed as complete, but ${found.message} ${waited}`;
       // Replicas that have the whole last batch but lack an older write are not catching up: they have lost it.
-      const isFresh = held.every(({ atMs }) => wait.atMs - atMs < context.header.settleMs / 2);
+      const isFresh = held.every(({ atMs }) => wait.atMs - atMs < durations.waits.freshReadMs(context.header.settleMs));
       const isLost =
         isSettled(wait) && wait.isLate && isFresh && layout.isAtRest && short.every(({ called }) => called < batch);
       if (isLost) context.fail({ ...found, message });

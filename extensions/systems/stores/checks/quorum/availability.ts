@@ -10,6 +10,8 @@ import { adviceFor } from '../../../scenarios/advice.ts';
 import type { Exemption } from '../../../scenarios/check.ts';
 import type { Replicated } from '../../driver/store.ts';
 import {
+  awaitAnswer,
+  findWorstLoss,
   followersOf,
   freeze,
   heal,
@@ -171,10 +173,12 @@ function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
     ...scenario('the last followers freeze', writers, freeze(...followersOf(driver).slice(-spare)), write),
   ];
   const written = { properties: ['WQ-12'], situation: situations.writtenInOutage };
+  // Without a leader, the table has a scenario for each node.
+  const measured = isLeaderless(driver) ? [] : [awaitAnswer, findWorstLoss];
   const failover = {
     properties: ['WQ-12', 'DU-1'],
     situation: situations.failedOver,
-    scenarios: scenario('the leader crashes under load', writers, stop('leader'), write),
+    scenarios: scenario('the leader crashes under load', writers, stop('leader'), write, ...measured),
   };
   return [
     { ...written, scenarios: crashes },

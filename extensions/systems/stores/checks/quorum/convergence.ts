@@ -4,6 +4,7 @@
  * scenarios that test this.
  */
 
+import { durations } from '../../../../host/durations.ts';
 import type { CheckContext, Checker, Violation } from '../../../history/checker.ts';
 import type { HistoryEvent, Waited } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
@@ -27,6 +28,7 @@ import { Data } from '../../state/data.ts';
 import { type Copy, type Dataset, nameOf, someOf } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { cannotRefill, isDynamic, isLazy, toleratedOutages } from '../../state/quorum.ts';
+import { Rounds } from '../../state/rounds.ts';
 import { keys } from '../../workloads/keys.ts';
 import { linesOf } from '../durability.ts';
 import { followersCrash } from './availability.ts';
@@ -37,6 +39,7 @@ class Convergence {
   /** The nodes that got an empty disk since the last check, each with the line of that. */
   readonly replaced = new Map<string | undefined, number>();
   readonly #data: Data;
+  readonly #rounds: Rounds;
 
   private readonly nodes: readonly string[];
 
@@ -46,6 +49,7 @@ class Convergence {
   ) {
     this.nodes = context.view(Outages).members;
     this.#data = context.view(Data);
+    this.#rounds = context.view(Rounds);
   }
 
   violations(wait: Wait): readonly Violation[] {
@@ -63,7 +67,7 @@ class Convergence {
     const thrown = data.thrownBy(dataset.workload.readMethod(node), node);
     if (copy.called <= wait.since)
       return [{ ...late, message: `all nodes were started, but ${node} does not answer ${waited}${thrown}` }];
-    const lost = new Set(this.context.isChecked('DU-1') ? lostIn(dataset, wait.since, this.nodes.length) : []);
+    const lost = new Set(this.context.isChecked('DU-1') ? lostIn(data, dataset, wait.since, this.nodes.length) : []);
     const lacking = copy.lacks(wait.since).filter((write) => !lost.has(write));
     if (lacking.length === 0) return dataset === data.ids ? this.#withOtherBytes(copy, wait, property) : [];
     const [lack, lines] = [`${node} lacks ${someOf(lacking.map(nameOf))}`, [...linesOf(lacking), copy.answered]];
@@ -108,9 +112,11 @@ class Convergence {
     return [{ property: 'CL-4', kind: 'copies differ', message, lines, isLate: !this.#isFinal(copies, wait) }];
   }
 
-  /** A node that has fallen silent since its last answer may have changed. */
+  /** A scenario of the table that has lost writes does not give the nodes all their time. A node that has fallen silent since its last answer may have changed. */
   #isFinal(copies: readonly Copy[], wait: Wait): boolean {
-    return wait.for === 'contents' && copies.every(({ atMs }) => wait.atMs - atMs < this.context.header.settleMs / 2);
+    const wasCutShort = this.#rounds.isUnderWay && this.#rounds.hasLost && !wait.isLate;
+    const freshMs = durations.waits.freshReadMs(this.context.header.settleMs);
+    return wait.for === 'contents' && !wasCutShort && copies.every(({ atMs }) => wait.atMs - atMs < freshMs);
   }
 }
 

@@ -1,0 +1,133 @@
+/** Words the cells of the table. Each says which bound it is: a figure, "at least", all since the last save, or unknown. */
+
+import type { Cost } from '../../../../../engine/search/index.ts';
+import { amount, figure } from '../../../../../reports/cases/figures.ts';
+import { durations } from '../../../../host/durations.ts';
+import type { CostProof } from '../../../history/checker.ts';
+import { seconds } from '../../../history/run.ts';
+import { MACHINE_LOSS } from '../../driver/budget.ts';
+import { nameOf, someOf } from '../../state/dataset.ts';
+import { isWithinBudget, type Loss } from '../../state/losses.ts';
+import type { Moment, Stall } from '../../state/stalls.ts';
+import type { LossBound } from '../../state/worstLoss.ts';
+
+/** A cost without its column. */
+export type Cell = Omit<Cost<CostProof>, 'column'>;
+
+/** The cells of one row. */
+export interface Row {
+  readonly lost: Cell;
+  readonly stalled: Cell;
+  readonly back: Cell;
+}
+
+/** The heads of the columns. */
+export const columns = {
+  lost: 'acknowledged writes lost',
+  stalled: 'writes stalled',
+  back: 'back to normal',
+} as const;
+
+/** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
+export const UNBOUNDED = 1e9;
+
+/** The harm of cells without a figure. A loss that is unknown ranks between no loss and the loss of one write. */
+export const harms = { unknownLoss: 0.5, idle: -0.5, unknown: -1, everything: 3 * UNBOUNDED } as const;
+
+/** Counts only decide between two losses that reach equally far back. */
+const HARM_OF_A_WRITE = 1e-6;
+
+/** A cell without a figure. */
+export function cell(text: string, harm: number, ...lines: readonly number[]): Cell {
+  return { text, harm, evidence: { lines } };
+}
+
+/** The costs of a row, the gravest column first. */
+export function costsOf({ lost, stalled, back }: Row): readonly Cost<CostProof>[] {
+  return [
+    { column: columns.lost, ...lost },
+    { column: columns.stalled, ...stalled },
+    { column: columns.back, ...back },
+  ];
+}
+
+/** A cell that states a time. Without `atMostMs` only the lower bound is known. */
+export function timeCell(base: Cell, atLeastMs: number, atMostMs?: number): Cell {
+  const atLeast = Math.max(0, Math.floor(Math.min(atLeastMs, atMostMs ?? atLeastMs)));
+  return { ...base, ms: { atLeast, ...(atMostMs !== undefined && { atMost: Math.max(0, Math.ceil(atMostMs)) }) } };
+}
+
+function lossText(losses: readonly Loss[], count: number, spanMs: number, bound: LossBound): string {
+  const span = seconds(spanMs);
+  const when = losses.some(({ strike }) => strike) ? `, the last ${span}` : count > 1 ? `, over ${span}` : '';
+  if (bound !== 'grows') return `${bound === 'known' ? '' : 'at least '}${figure(count)}${when}`;
+  const isShipped = losses.some(({ strike }) => strike?.fault === MACHINE_LOSS);
+  return `everything since ${isShipped ? 'it last sent its writes' : 'its last save'}: at least ${figure(count)}${when}`;
+}
+
+/** The writes that the application could not read. */
+export function lossCell(losses: readonly Loss[], bound: LossBound, ...lines: readonly number[]): Cell {
+  const writes = losses.flatMap((loss) => loss.writes);
+  const oldest = writes[0];
+  const newest = writes.at(-1);
+  if (oldest === undefined || newest === undefined)
+    return { ...timeCell(cell('none', 0, ...lines), 0, 0), writes: { atLeast: 0, atMost: 0 } };
+  const { length } = writes;
+  const spanMs = Math.max(...losses.map((loss) => loss.spanMs));
+  const atMostMs = bound === 'known' ? spanMs + durations.table.precisionMs(spanMs) : undefined;
+  const isAllowed = losses.every(isWithinBudget);
+  const allowance = isAllowed ? ` (${bound === 'known' ? '' : 'so far '}within the budget)` : '';
+  // A loss beyond the budget must not hide behind a longer one within it.
+  const rank = (isAllowed ? 0 : UNBOUNDED) + (bound === 'grows' ? UNBOUNDED / 2 : 0);
+  const sentence = `${amount(length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;
+  const base = {
+    text: lossText(losses, length, spanMs, bound) + allowance,
+    harm: rank + 1 + (atMostMs ?? spanMs) + HARM_OF_A_WRITE * length,
+    evidence: { lines: [oldest.due, newest.due, ...lines], sentence },
+  };
+  return {
+    ...timeCell(base, spanMs, atMostMs),
+    writes: { atLeast: length, ...(bound === 'known' && { atMost: length }) },
+    ...(isAllowed && { isWithinBudget: true }),
+  };
+}
+
+/** What a stall's cell must know of its fault. */
+export interface StallingFault {
+  readonly began: Moment;
+  readonly ended?: Moment | undefined;
+  /** Whether the kit has chosen its length. */
+  readonly isLasting: boolean;
+  /** Whether it left too few nodes to take a write. The kit then decides how long the stall lasts. */
+  readonly wasHopeless: boolean;
+  /** Whether its row collects faults of all sorts. Such a stall must not hide the longer ones that the store has caused. */
+  readonly isMixed: boolean;
+}
+
+/** @param hasGivenUp whether the kit has waited in vain for the store to serve again. */
+export function stallCell(
+  stall: Stall,
+  { began, ended, isLasting, wasHopeless, isMixed }: StallingFault,
+  hasGivenUp: boolean,
+): Cell {
+  const { from, to, atLeastMs } = stall;
+  const lines = [from.line, began.line, ...(ended ? [ended.line] : []), to.line];
+  const lowerBound = (words: string, rank: number): Cell =>
+    timeCell(cell(`${words} ${seconds(atLeastMs)}`, rank + atLeastMs, ...lines), atLeastMs);
+  if (!stall.isOver) return hasGivenUp ? lowerBound('more than', UNBOUNDED) : lowerBound('at least', 0);
+  const ms = to.atMs - from.atMs;
+  const hasOutlasted = ended !== undefined && from.line < ended.line && ended.line < stall.knownLine;
+  if (hasOutlasted && wasHopeless) {
+    const afterMs = Math.max(0, to.atMs - ended.atMs);
+    const text = `until ${seconds(afterMs)} after the fault ended`;
+    return timeCell(
+      cell(text, (isMixed ? 0 : UNBOUNDED / 2) + afterMs, ...lines),
+      from.atMs + atLeastMs - ended.atMs,
+      afterMs,
+    );
+  }
+  // A fault that was ended at once has not made the clients wait for its end.
+  if (hasOutlasted && isLasting && ended.atMs - from.atMs > Math.max(ms / 2, durations.table.precisionMs(0)))
+    return lowerBound('at least', 0);
+  return timeCell(cell(`up to ${seconds(ms)}`, ms, ...lines), atLeastMs, ms);
+}

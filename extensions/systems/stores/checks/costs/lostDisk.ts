@@ -1,0 +1,55 @@
+/** Says what a lost disk costs where no scenario can show it, and judges the loss of a machine by the budget. */
+
+import { amount } from '../../../../../reports/cases/figures.ts';
+import type { CheckContext, Violation } from '../../../history/checker.ts';
+import { seconds } from '../../../history/run.ts';
+import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
+import type { Store } from '../../driver/store.ts';
+import { nameOf } from '../../state/dataset.ts';
+import { isWithinBudget } from '../../state/losses.ts';
+import { isLeaderless } from '../../state/quorum.ts';
+import type { WithoutLeader } from '../../state/survivors.ts';
+import { cell, costsOf, harms, UNBOUNDED } from './cells.ts';
+
+/** The row of a store with one node. */
+export const LOST_DISK = 'the disk was lost for good';
+
+const property = 'DU-1';
+const kind = 'machine loss beyond the budget';
+
+/**
+ * Adds the row that follows from the design. One node has no other copy. Of several nodes without a leader, the kit can
+ * take a disk only if the driver can replace it.
+ */
+export function tellLostDisk(driver: Store, context: CheckContext, line: number): void {
+  const how = { fault: MACHINE_LOSS, times: 0 };
+  if (driver.nodes.length === 1) {
+    const lost = cell('everything', harms.everything, line);
+    const stalled = cell('until a new node runs', UNBOUNDED, line);
+    context.incident(LOST_DISK, costsOf({ lost, stalled, back: cell('needs a backup', UNBOUNDED, line) }), how);
+  } else if (isLeaderless(driver) && driver.replace === undefined) {
+    const unknown = cell('unknown', harms.unknown, line);
+    const lost = cell('unknown: the kit cannot replace a disk', harms.unknown, line);
+    context.incident('one node lost its disk', costsOf({ lost, stalled: unknown, back: unknown }), how);
+  }
+}
+
+/** A budget for all faults is meant for those that leave the disk, so only one under the name of this fault counts. */
+export function beyondBudgetOfOneNode({ nodes, budget }: Store): readonly Violation[] {
+  const own = budget?.[MACHINE_LOSS];
+  if (nodes.length > 1 || typeof own !== 'object' || own.lostMs === undefined) return [];
+  const message = `the only node would take every write with it, and the budget for ${MACHINE_LOSS} is ${seconds(own.lostMs)}`;
+  return [{ property, kind, message }];
+}
+
+/** The leader comes back in the end, so no later read need show this loss. Only a budget makes it a violation. */
+export function beyondBudgetOfLeader({ budget }: Store, { losses, readLine }: WithoutLeader): readonly Violation[] {
+  const { lostMs } = allowanceFor(budget, MACHINE_LOSS);
+  const beyond = losses.find((loss) => !isWithinBudget(loss));
+  if (lostMs === undefined || beyond === undefined) return [];
+  const { writes, spanMs, strike } = beyond;
+  const message = `no other node holds ${amount(writes.length, 'write')} that the leader acknowledged in its last ${seconds(spanMs)}, and the budget for ${MACHINE_LOSS} is ${seconds(lostMs)}`;
+  return [
+    { property, kind, message, lost: writes.map(nameOf), lines: [writes[0]?.due ?? 0, strike?.line ?? 0, readLine] },
+  ];
+}

@@ -1,0 +1,137 @@
+/** Follows the rounds in which the step `findWorstLoss` repeats a fault, and what each of them has lost. */
+
+import { sumOf } from '../../../../model/util/lists.ts';
+import { durations } from '../../../host/durations.ts';
+import type { CheckContext, Follower, View } from '../../history/checker.ts';
+import type { ScenarioBegins, Waited } from '../../history/events.ts';
+import { Data } from './data.ts';
+import { isOpenEnded, isWithinBudget, type Loss, Losses, NEXT_ROUND } from './losses.ts';
+import { type Stall, Stalls } from './stalls.ts';
+import { Survivors } from './survivors.ts';
+import { boundOf, type LossBound, type NextRound, nextRound, type Round } from './worstLoss.ts';
+
+/** The rounds of the latest step `findWorstLoss`. */
+export class Rounds implements View {
+  /** Whether the step `findWorstLoss` has begun, and the data has not been checked after its last round. */
+  isUnderWay = false;
+  /** What the application could not read after the last round, apart from what earlier rounds had taken. */
+  lastLosses: readonly Loss[] = [];
+  /** Whether a round has lost more than the budget allows. */
+  hasLost = false;
+  #rounds: Round[] = [];
+  /** Whether the losses of the round under way have been counted. */
+  #isCounted = false;
+  /** Whether the load of a further round runs, whose fault is still to come. */
+  #isNextBegun = false;
+  /** Whether the data has not been checked since the last count. */
+  #isUnchecked = false;
+  /** The indexes of the steps `findWorstLoss` in the scenario. */
+  #steps: readonly number[] = [];
+  #nowMs = 0;
+  /** The first acknowledgement of the load. */
+  #loadedMs: number | undefined;
+  #servedMs: number | undefined;
+  #longestStall: Stall | undefined;
+  readonly #data: Data;
+  readonly #losses: Losses;
+  readonly #stalls: Stalls;
+  readonly #survivors: Survivors;
+
+  constructor(context: CheckContext) {
+    this.#data = context.view(Data);
+    this.#losses = context.view(Losses);
+    this.#stalls = context.view(Stalls);
+    this.#survivors = context.view(Survivors);
+  }
+
+  readonly follow: Follower = (event) => {
+    const { ended } = this.#stalls;
+    this.#nowMs = event.atMs;
+    if (ended?.isOver && ended.atLeastMs > (this.#longestStall?.atLeastMs ?? 0)) this.#longestStall = ended;
+    if (this.#data.written?.answer === 'ok') this.#loadedMs ??= event.atMs;
+    else if (event.type === 'scenario') this.#plan(event.steps);
+    else if (event.type === 'step' && this.#steps.includes(event.step)) this.#begin();
+    else if (event.type === 'step') this.isUnderWay &&= this.#isUnchecked;
+    else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#isNextBegun = true;
+    else if (event.type === 'fault' && this.#isNextBegun) this.#beginRound();
+    else if (event.type === 'observed' && event.what === 'load' && event.value === true) this.#load();
+    else if (event.type === 'waited' && event.for === 'losses' && this.isUnderWay) this.#count(event);
+    else if (event.type === 'waited' && event.for === 'contents') this.#isUnchecked = false;
+  };
+
+  /** Whether the scenario measures a fault for the table. */
+  get isPlanned(): boolean {
+    return this.#steps.length > 0;
+  }
+
+  /** Whether a step leads up to such a measurement, or is one. */
+  includes(step: number): boolean {
+    return this.#steps.some((each) => step <= each);
+  }
+
+  /** What the rounds so far show of the worst loss. A round whose losses could not be counted leaves that open. */
+  get bound(): LossBound {
+    return this.#isCounted ? boundOf(this.#rounds) : 'at least';
+  }
+
+  /** The timing of a further round, if one would tell more. */
+  get next(): NextRound | undefined {
+    return this.#isCounted ? nextRound(this.#rounds, this.#servedMs ?? this.#nowMs, this.#nowMs) : undefined;
+  }
+
+  #plan(steps: ScenarioBegins['steps']): void {
+    this.#steps = steps.flatMap((step, nth) => (step.do === 'findWorstLoss' ? nth : []));
+    this.isUnderWay = false;
+  }
+
+  #begin(): void {
+    this.#rounds = [];
+    this.#beginRound();
+    this.#servedMs = undefined;
+    this.isUnderWay = true;
+    this.hasLost = false;
+  }
+
+  #beginRound(): void {
+    this.#isCounted = false;
+    this.#isNextBegun = false;
+  }
+
+  #load(): void {
+    this.#loadedMs = undefined;
+    this.#longestStall = undefined;
+  }
+
+  #count({ since }: Waited): void {
+    const { strikes, counted, countedBefore, losesMachine } = this.#losses;
+    if (this.#isNextBegun) this.#beginRound();
+    const fresh = counted.flatMap(({ writes }) =>
+      writes.filter((each) => each.answer === 'ok' && !countedBefore.has(each)),
+    );
+    this.lastLosses = this.#losses.of(fresh);
+    this.hasLost ||= !this.lastLosses.every(isWithinBudget);
+    this.#isUnchecked = true;
+    const strike = strikes.find(({ atMs }) => atMs >= (this.#loadedMs ?? 0));
+    const losses = losesMachine ? this.#survivors.counted?.losses : this.lastLosses;
+    if (this.#isCounted || strike === undefined || losses === undefined || this.#data.ids.copy().called <= since)
+      return;
+    const times = losses.flatMap(({ writes }) => [writes[0], writes.at(-1)].flatMap((each) => each?.dueMs ?? []));
+    this.#rounds.push({
+      servedMs: this.#servedMs,
+      loadMs: strike.atMs - (this.#loadedMs ?? 0),
+      struckMs: strike.atMs,
+      delayMs: Math.min(strike.knownMs, Math.max(strike.atMs, ...times)) - strike.atMs,
+      faultMs: Math.min(strike.endedMs, this.#nowMs) - strike.atMs,
+      beforeMs: strike.atMs - Math.min(strike.atMs, ...times),
+      spanMs: Math.max(0, ...losses.map(({ spanMs }) => spanMs)),
+      writes: sumOf(losses.map(({ writes }) => writes.length)),
+      isOpenEnded: losses.some(isOpenEnded),
+      tookMs: this.#nowMs - strike.atMs,
+      lostMs: strike.lostMs,
+    });
+    this.#isCounted = true;
+    const stall = this.#longestStall;
+    const hasStalled = stall !== undefined && stall.to.atMs - stall.from.atMs > durations.table.precisionMs(0);
+    this.#servedMs = hasStalled ? stall.to.atMs : Math.min(strike.endedMs, this.#nowMs);
+  }
+}
