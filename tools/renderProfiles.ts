@@ -13,7 +13,7 @@ documentation says.
 | \`documented-4.0\` | the same for the edition of the two pages that describes 4.0.6. It adds intervals by statement, the status of snapshots, the built-in volume, nodes that join after a restore, and states of balance: [eight clauses](../reference/properties.md#by-clause) |
 | \`starrocks-3.4\`, \`starrocks-3.5\` | what these releases do, from the source of May 2025 that lies between them. 3.5 differs from 3.4 in the storage volumes that \`cluster_snapshot.yaml\` may list (it has \`GS\` as well) and in what it shows of moves |
 | \`starrocks-4.0\` | what this release does, going by the main branch of October 2025 |
-| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](../results.md#tested-platforms): as the main branch, except in how a snapshot job finishes |
+| \`starrocks-4.1\` | what its branch of March 2026 did when it was [checked](../starrocksManual/results.md#tested-builds): as the main branch, except in how a snapshot job finishes |
 | \`starrocks-main\` | what the main branch does (commit \`70d1c246d805\`, January 2026). Its pure functions agree with the [recorded behaviour](../../fixtures/vectors/README.md) |
 
 [profiles.md](profiles.md) has every value of every profile.`;

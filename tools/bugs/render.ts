@@ -19,7 +19,7 @@ const confirmedOn41 = `## Confirmed on 4.1
 
 If several findings go back to the same method or field, they count as one bug and share a number, even if fixing them takes two patches.
 Each report contains a shell script that showed the bug without the kit, on a real cluster of \`branch-4.1\` at \`ad83983\` (March 2026).
-The backends of that cluster were [reduced builds](../results.md#tested-platforms), and for 18 of the 20 bugs the cluster's intervals were shortened.
+The backends of that cluster were [reduced builds](results.md#tested-builds), and for 18 of the 20 bugs the cluster's intervals were shortened.
 
 The column [harm](../triage.md#harm) says what remained at the end of the bug's fixture. The shell scripts are less patient: they give the cluster at most two minutes to recover.
 To try a script on your own build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](cluster.md), runs the script, and exits with 1 if the bug shows.`;
@@ -66,7 +66,7 @@ If you have no build of StarRocks, you can see many of these bugs in the [record
 
 const onCluster = `## On a real cluster
 
-[\`replay --target cluster:FOLDER\`](cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](../results.md#tested-platforms) and shortened timings. The kit's own tests check [recordings](../../fixtures/staged/README.md) of those runs.
+[\`replay --target cluster:FOLDER\`](cluster.md#confirm-a-finding) ran the fixtures on 3.4.3 with one frontend, [real backends](results.md#tested-builds) and shortened timings. The kit's own tests check [recordings](../../fixtures/staged/README.md) of those runs.
 "With script" means that the shell script in the report showed the bug without the kit. It also means that a [control scenario](../../fixtures/controls) passed, which is the same scenario with one circumstance changed.
 
 On a real cluster, the harm is measured by what clients see about a minute after the faults have ended. It [can be less](../starrocks/realBackend.md#dropped-tablets) than in the simulation. The tables then say "measured as stuck".`;
