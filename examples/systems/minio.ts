@@ -48,6 +48,8 @@ export default async function open(_size?: number, moreVariables: Record<string,
     lazyRepair: true,
     // A key stays locked for up to two minutes if the node that was writing it is killed.
     settleMs: 130_000,
+    // MinIO notices an absent node much sooner, so its faults need not last for all of settleMs.
+    outageMs: 20_000,
     jobs: 3,
     serverVersion: (await processes.run('minio', ['--version'])).replace(/ version| \(.*/gs, ''),
     start,

@@ -132,6 +132,11 @@ export class Run {
     return this.checking.line;
   }
 
+  /** The time that an event would get now. */
+  get atMs(): number {
+    return Math.round(10 * (performance.now() - this.#beganMs)) / 10;
+  }
+
   /** Where a finding may leave files. */
   get reportFolder(): string | undefined {
     return this.recorder.out;
@@ -310,7 +315,7 @@ export class Run {
 
   #append(untimed: Untimed): Observations | undefined {
     if (this.#isClosed) return undefined;
-    const event = { atMs: Math.round(10 * (performance.now() - this.#beganMs)) / 10, ...untimed };
+    const event = { atMs: this.atMs, ...untimed };
     this.recorder.onEvent?.(event, this.line + 1);
     try {
       const seen = this.checking.take(event);

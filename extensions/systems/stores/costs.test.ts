@@ -1,13 +1,16 @@
 /** The table of what faults cost, and the budget. */
+
 import { describe, expect, test } from 'vitest';
 import { isWhole, testSeed } from '../../../adapters/testing/effort.ts';
 import { faultsInHelp } from '../../../cli/commands/certifyHelp.ts';
 import { sample } from '../../../properties/fastCheck.ts';
 import { validated } from '../drivers/validate.ts';
-import type { SystemResult } from '../runner/checkSystem.ts';
+import { checkSystem, type SystemResult } from '../runner/checkSystem.ts';
 import { planFor } from '../runner/plan.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
 import { type AsynchronousDesign, asynchronousStore, budgetedStores } from '../testing/generated/asynchronous.ts';
 import { memoryCluster, pause } from '../testing/memoryCluster.ts';
+import { forgetting } from '../testing/singleNode.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import type { Store } from './driver/store.ts';
 import { faults } from './faults/index.ts';
@@ -62,6 +65,66 @@ describe('the table', () => {
     expect(result.verdict).toBe('violates');
     for (const happened of ['the leader crashed', 'the leader froze', 'the leader got cut off', "the leader's machine"])
       expect(row(result, happened)?.[0], happened).toMatch(/^\d+, the last/);
+  });
+});
+
+describe('a row', () => {
+  const saving: AsynchronousDesign = { syncMs: 5000, lagMs: 0, startMs: 500 };
+  const crash = { scenarios: ['all nodes crash under load'], shrinkExecutions: 0 };
+
+  test('gives the interval between two saves, and with --bail only a lower bound', async () => {
+    const lostWith = async (bail: boolean) =>
+      row(await check(() => asynchronousStore(saving), { ...crash, bail }), 'all nodes crashed')?.[0];
+    expect([await lostWith(false), await lostWith(true)]).toEqual([
+      expect.stringMatching(/^\d+, the last (4\.[6-9]|5) s$/),
+      expect.stringMatching(/^at least \d+, the last/),
+    ]);
+  });
+
+  test.for([
+    [undefined, 'after a restart,'],
+    [[], 'after a restart by hand,'],
+    [['a', 'b'], 'by itself,'],
+  ] as const)('with a supervisor for %j says "%s"', async ([supervised, words]) => {
+    const restarts = supervised && { afterCrash: supervised, afterExit: [], afterPowerLoss: [] };
+    const result = await check(() => ({ ...asynchronousStore(pair), ...(restarts && { restarts }) }), crash);
+    expect(row(result, 'all nodes crashed')?.[2]?.split(' within')[0]).toBe(words);
+  });
+
+  test('does not put the losses of a kill down to a full disk', async () => {
+    const open = () => {
+      const store = asynchronousStore(saving);
+      let isFull = false;
+      const fillDisk = async (_: string, on: boolean): Promise<string> => {
+        isFull = on;
+        return 'it took effect';
+      };
+      return {
+        ...store,
+        fillDisk,
+        write: async (id: string) => (isFull ? pause(100).then(() => 'failed' as const) : store.write(id)),
+      };
+    };
+    const lostIn = async (scenario: string) => {
+      const { totals } = await check(open, { scenarios: [scenario], shrinkExecutions: 0 });
+      return totals?.incidents?.map(({ happened, costs }) => `${happened}: ${costs[0]?.text}`);
+    };
+    expect(await lostIn("the leader's disk is full")).toContain('the leader ran out of disk space: none');
+    expect(await lostIn('disks are full')).toEqual([expect.stringMatching(/space, and was then killed: at least/)]);
+  });
+
+  test('keeps the loss that it has seen when the run ends first', async () => {
+    const open = () => asynchronousStore({ ...withVoters, lagMs: 1000, startMs: 15_000 });
+    const result = await check(open, { scenarios: ['the leader crashes under load'], timeLimitMs: 11_000 });
+    expect(row(result, 'the leader crashed')?.[0]).toMatch(/^at least \d+, the last/);
+  });
+
+  test('says that one node loses everything with its disk, which only a budget for that makes a violation', async () => {
+    const resultWith = (budget: NonNullable<Store['budget']>) =>
+      check(() => ({ ...forgetting(() => false), budget }), crash);
+    const usual = await resultWith({ lostMs: 1000 });
+    expect([usual.verdict, row(usual, 'the disk was lost')?.[0]]).toEqual(['conforms', 'everything']);
+    expect(kindsIn(await resultWith({ 'machine-loss': { lostMs: 1000 } }))).toEqual(['machine loss beyond the budget']);
   });
 });
 
@@ -121,6 +184,24 @@ test('a pair with outside voters that never fails over breaks WQ-12', long, asyn
   expect((await check(() => ({ ...open(), outsideVoters: false }), options)).verdict).toBe('conforms');
 });
 
+test('a follower that has missed writes, and promotes itself after a long lease, loses them', long, async () => {
+  const openWith = (leaseMs: number) => () => {
+    const store = asynchronousStore({ ...withVoters, failoverMs: 1e9 });
+    const downSinceMs = new Map<string, number>();
+    const isPromoted = (): boolean =>
+      !downSinceMs.has('b') && performance.now() - (downSinceMs.get('a') ?? 1e12) > leaseMs;
+    return {
+      ...store,
+      stop: (node: string) => store.stop(node).then(() => downSinceMs.set(node, performance.now())),
+      start: (node: string) => store.start(node).then(() => downSinceMs.delete(node)),
+      read: () => (isPromoted() && store.readNode ? store.readNode('b') : store.read()),
+    };
+  };
+  const verdictWith = async (leaseMs: number) =>
+    (await check(openWith(leaseMs), { scenarios: ['is left alone'], bail: true, shrinkExecutions: 0 })).verdict;
+  expect([await verdictWith(18_000), await verdictWith(1e9)]).toEqual(['violates', 'conforms']);
+});
+
 describe('a budget', () => {
   const stores = sample(budgetedStores, { seed: testSeed, numRuns: isWhole ? 60 : 6, unbiased: true });
 
@@ -129,6 +210,40 @@ describe('a budget', () => {
     const story = JSON.stringify({ store, complaints: complaints(result) });
     if (store.exceeds === undefined) expect(complaints(result), story).toEqual([]);
     else expect(kindsIn(result).join(), story).toMatch(store.exceeds === 'lostMs' ? /lost|loss/ : /stall/);
+  });
+
+  test('that is generous makes a run no longer', async () => {
+    const lengthWith = (lostMs: number) =>
+      inFakeTime(async () => {
+        const open = () => asynchronousStore({ ...pair, syncMs: 1000, budget: { lostMs } });
+        const { verdict } = await checkSystem(open, { scenarios: ['all nodes crash under load'], runs: 0 });
+        return { verdict, ms: performance.now() };
+      });
+    const tight = await lengthWith(2000);
+    const generous = await lengthWith(120_000);
+    expect([tight.verdict, generous.verdict]).toEqual(['conforms', 'conforms']);
+    expect(generous.ms).toBeLessThan(1.1 * tight.ms);
+  });
+
+  test('is not kept where the loss has no upper bound', long, async () => {
+    const open = () => {
+      const store = asynchronousStore({ ...pair, budget: { lostMs: 120_000 } });
+      const lost = new Set<string>();
+      let crashes = 0;
+      // Each crash takes more writes than the one before, whenever it comes.
+      const stop = async (node: string): Promise<void> => {
+        if (node === 'a') for (const id of (await store.read()).slice(-10 * ++crashes)) lost.add(id);
+        await store.stop(node);
+      };
+      const read = async () => (await store.read()).filter((id) => !lost.has(id));
+      const { readNode: _, ...withoutNodes } = store;
+      return { ...withoutNodes, stop, read };
+    };
+    const result = await check(open, { scenarios: ['all nodes crash under load'], properties: ['DU-1'] });
+    expect([result.verdict, complaints(result)]).toEqual([
+      'unknown',
+      [expect.stringContaining('the loss stopped growing')],
+    ]);
   });
 
   test('does not cover a loss without a fault', async () => {

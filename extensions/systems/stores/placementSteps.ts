@@ -86,7 +86,7 @@ export class PlacementSteps {
   #areCopiesDue(): boolean {
     const { placement } = this.cluster.layout;
     if (!this.cluster.nodes.outages.isFaultless) return this.#mustRebuild() && !placement.isComplete;
-    return !placement.isComplete || (placement.isUneven && this.driver.notPromised?.['LB-10'] === undefined);
+    return !placement.isComplete || (placement.isUneven && this.cluster.liveness.demands.balance);
   }
 
   #mustRebuild(): boolean {

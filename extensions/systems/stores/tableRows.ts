@@ -1,6 +1,6 @@
 /** Says which fixed scenarios make the table of a report full, and adds those that no check or fault needs for itself. */
 
-import { asSharded } from './driver/design.ts';
+import { asReplicated, asSharded } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import { placesOf, stepsOf, wasInForce } from './goals/goals.ts';
@@ -64,7 +64,12 @@ function roleGoals({ name, actions: [action] }: Fault, driver: Store): readonly 
   });
   if (isLeaderless(driver)) {
     const steps = placesOf(driver).flatMap((node) => [heal, ...measure(node)]);
-    return [goal(`each node ${verb} in turn`, steps.slice(1))];
+    const ofLast = { ...goal(`the leader ${verb} under load`, measure('leader')), isOnRequest: true };
+    // Released scripts may ask by that name for the fault on the last node.
+    return [
+      goal(`each node ${verb} in turn`, steps.slice(1)),
+      ...(name === 'partition' || !asReplicated(driver) ? [] : [ofLast]),
+    ];
   }
   // A follower's long outages give its rows, but for that of the crash, which the table should have early.
   const hasLongOutage = toleratedOutages(driver) > 0 && name !== 'crash';

@@ -63,11 +63,11 @@ export class Measuring {
     while (cluster.nodes.outages.disturbed.size > 0) {
       await cluster.recover('and count');
       const isDecided = !run.isMeasuring && (run.isFailing || rounds.hasLost);
-      if (isDecided || rounds.next === undefined || !(await this.#comesToRest())) break;
+      if (isDecided || rounds.nextFrom(run.atMs) === undefined || !(await this.#comesToRest())) break;
       run.observe(NEXT_ROUND, true, 'the fault is repeated');
       await cluster.roles.assign();
       await cluster.startLoad();
-      const { loadMs = 0, faultMs = 0 } = rounds.next ?? {};
+      const { loadMs = 0, faultMs = 0 } = rounds.nextFrom(run.atMs) ?? {};
       this.#faultMs = faultMs;
       await cluster.letTimePass(loadMs);
       for (const step of repeated) await apply(step);

@@ -84,7 +84,10 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   readonly staleReads?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
   readonly writeTimeoutMs?: number;
-  /** How long a node is away in a long outage. By default 20 s, or four times `settleMs` if that is less. */
+  /**
+   * How long a node is away in a long outage: by default 20 s, or four times `settleMs` if that is less. If it is given,
+   * a fault of the table that the store does not answer also lasts this long, and not for `settleMs`.
+   */
   readonly outageMs?: number;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;

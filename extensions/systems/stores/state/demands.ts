@@ -22,6 +22,8 @@ export interface Demands {
   readonly keptUpdates: boolean;
   /** The count of full copies does not rise in a short outage. */
   readonly countOfCopies: boolean;
+  /** Replicas move until the nodes have about as many. */
+  readonly balance: boolean;
   /** A node with an empty disk gets its data back. Without `readNode`, only the application's reads can show that. */
   readonly refill: boolean;
 }
@@ -39,6 +41,7 @@ export function demandsOn(driver: Store, run: { isChecked(property: string): boo
     wholeTransactions: run.isChecked('TX-1'),
     keptUpdates: run.isChecked('TX-2'),
     countOfCopies: run.isChecked('CL-1'),
+    balance: isPromised('LB-10'),
     refill: driver.readNode ? run.isChecked('SC-11') : isPromised('SC-11'),
   };
 }

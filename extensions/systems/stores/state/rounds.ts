@@ -8,7 +8,7 @@ import { Data } from './data.ts';
 import { isOpenEnded, isWithinBudget, type Loss, Losses, NEXT_ROUND } from './losses.ts';
 import { type Stall, Stalls } from './stalls.ts';
 import { Survivors } from './survivors.ts';
-import { boundOf, type LossBound, type NextRound, nextRound, type Round } from './worstLoss.ts';
+import { boundOf, isBounded, type LossBound, type NextRound, nextRound, type Round } from './worstLoss.ts';
 
 /** The rounds of the latest step `findWorstLoss`. */
 export class Rounds implements View {
@@ -74,9 +74,14 @@ export class Rounds implements View {
     return this.#isCounted ? boundOf(this.#rounds) : 'at least';
   }
 
-  /** The timing of a further round, if one would tell more. */
-  get next(): NextRound | undefined {
-    return this.#isCounted ? nextRound(this.#rounds, this.#servedMs ?? this.#nowMs, this.#nowMs) : undefined;
+  /** Whether they show an upper bound that a budget can be judged by. */
+  get isBounded(): boolean {
+    return this.#isCounted && isBounded(this.#rounds);
+  }
+
+  /** The timing of a further round, if one would tell more. Its load counts from a time of the history. */
+  nextFrom(atMs: number): NextRound | undefined {
+    return this.#isCounted ? nextRound(this.#rounds, this.#servedMs ?? atMs, atMs) : undefined;
   }
 
   #plan(steps: ScenarioBegins['steps']): void {

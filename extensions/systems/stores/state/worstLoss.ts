@@ -16,7 +16,10 @@ const GROWTH = 4;
 const MOST_OF_THE_LOAD = 0.8;
 /** An aimed round writes for this many times the worst loss so far, so that a worse one would show. */
 const HEADROOM = 1.25;
-/** A store whose saves follow neither timer gets so many aimed rounds. Its loss is then a lower bound. */
+/**
+ * A store whose saves follow neither timer gets so many aimed rounds. They then fall anywhere in its period, and
+ * only once in 256 times all into its first half.
+ */
 const MOST_AIMED = 8;
 
 /** One try of a fault. All times are those of the history. */
@@ -43,8 +46,17 @@ export interface Round {
   readonly lostMs: number;
 }
 
-/** What rounds have shown of the worst loss: `known`, that it `grows` with the load, or only `at least` what was seen. */
-export type LossBound = 'known' | 'grows' | 'at least';
+/**
+ * What rounds have shown of the worst loss: it is `known`, it is `below double` of what was seen, it `grows` with the
+ * load, or it is only `at least` what was seen.
+ */
+export type LossBound = 'known' | 'below double' | 'grows' | 'at least';
+
+/** The most that a fault can lose, given what one has lost; undefined if there is only a lower bound. */
+export function ceilingMs(spanMs: number, bound: LossBound): number | undefined {
+  if (bound === 'known') return spanMs + durations.table.precisionMs(spanMs);
+  return bound === 'below double' ? 2 * spanMs + durations.table.precisionMs(0) : undefined;
+}
 
 /** The timing of a further round. */
 export interface NextRound {
@@ -100,7 +112,17 @@ export function boundOf(rounds: readonly Round[]): LossBound {
   const aimed = rounds.slice(rounds.length - aimedIn(rounds));
   const even = aimed.filter((_, nth) => nth % 2 === 0);
   const odd = aimed.filter((_, nth) => nth % 2 === 1);
-  return isConfirmed(even, odd, worstMs) || isConfirmed(odd, even, worstMs) ? 'known' : 'at least';
+  if (isConfirmed(even, odd, worstMs) || isConfirmed(odd, even, worstMs)) return 'known';
+  const earlierMs = greatest(rounds.slice(0, -MOST_AIMED / 2), 'beforeMs');
+  const keepsRising = rounds.slice(-MOST_AIMED / 2).every(({ beforeMs }) => beforeMs > earlierMs);
+  return aimed.length < MOST_AIMED || keepsRising ? 'at least' : 'below double';
+}
+
+/** Whether these rounds show that the fault stays within its budget. A figure counts as it stands. */
+export function isBounded(rounds: readonly Round[]): boolean {
+  const bound = boundOf(rounds);
+  const atMostMs = ceilingMs(greatest(rounds, 'spanMs'), bound) ?? Number.POSITIVE_INFINITY;
+  return bound === 'known' || atMostMs <= (rounds.at(-1)?.lostMs ?? 0);
 }
 
 /** The two kinds of timer take turns. Gives a time at which the store has saved or will, and after how long it does so again. */

@@ -9,7 +9,7 @@ import { MACHINE_LOSS } from '../../driver/budget.ts';
 import { nameOf, someOf } from '../../state/dataset.ts';
 import { isWithinBudget, type Loss } from '../../state/losses.ts';
 import type { Moment, Stall } from '../../state/stalls.ts';
-import type { LossBound } from '../../state/worstLoss.ts';
+import { ceilingMs, type LossBound } from '../../state/worstLoss.ts';
 
 /** A cost without its column. */
 export type Cell = Omit<Cost<CostProof>, 'column'>;
@@ -60,6 +60,7 @@ export function timeCell(base: Cell, atLeastMs: number, atMostMs?: number): Cell
 function lossText(losses: readonly Loss[], count: number, spanMs: number, bound: LossBound): string {
   const span = seconds(spanMs);
   const when = losses.some(({ strike }) => strike) ? `, the last ${span}` : count > 1 ? `, over ${span}` : '';
+  if (bound === 'below double') return `at least ${figure(count)}${when}, and at most twice that`;
   if (bound !== 'grows') return `${bound === 'known' ? '' : 'at least '}${figure(count)}${when}`;
   const isShipped = losses.some(({ strike }) => strike?.fault === MACHINE_LOSS);
   return `everything since ${isShipped ? 'it last sent its writes' : 'its last save'}: at least ${figure(count)}${when}`;
@@ -74,9 +75,10 @@ export function lossCell(losses: readonly Loss[], bound: LossBound, ...lines: re
     return { ...timeCell(cell('none', 0, ...lines), 0, 0), writes: { atLeast: 0, atMost: 0 } };
   const { length } = writes;
   const spanMs = Math.max(...losses.map((loss) => loss.spanMs));
-  const atMostMs = bound === 'known' ? spanMs + durations.table.precisionMs(spanMs) : undefined;
+  const atMostMs = ceilingMs(spanMs, bound);
   const isAllowed = losses.every(isWithinBudget);
-  const allowance = isAllowed ? ` (${bound === 'known' ? '' : 'so far '}within the budget)` : '';
+  const isKept = bound === 'known' || losses.every(({ strike }) => (atMostMs ?? UNBOUNDED) <= (strike?.lostMs ?? 0));
+  const allowance = isAllowed ? ` (${isKept ? '' : 'so far '}within the budget)` : '';
   // A loss beyond the budget must not hide behind a longer one within it.
   const rank = (isAllowed ? 0 : UNBOUNDED) + (bound === 'grows' ? UNBOUNDED / 2 : 0);
   const sentence = `${amount(length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;

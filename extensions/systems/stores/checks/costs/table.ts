@@ -133,7 +133,7 @@ class Table {
   #waited(wait: Waited, now: Moment): void {
     if (wait.for === 'losses') {
       this.#allowed = [...this.#allowed, ...this.#losses.counted.filter(isWithinBudget)];
-      if (this.#rounds.isUnderWay && this.#rounds.bound === 'known') this.context.saw(situations.lossIsBounded);
+      if (this.#rounds.isUnderWay && this.#rounds.isBounded) this.context.saw(situations.lossIsBounded);
     } else if (wait.for === 'service' && !this.#data.hasWrittenSince(wait.since)) {
       this.#close('no service', this.#lostSince(wait.since), now);
     } else if (wait.for === 'contents') {
