@@ -98,6 +98,18 @@ export const durations = {
     subnetMs: 60_000,
   },
 
+  /** The backup service of a compose file. */
+  composeBackup: {
+    /** The least deadline for a command or a start of the database. MySQL needs half of it to recover on a slow machine. */
+    settleMs: 60_000,
+    /** A job may wait for its database or for room, and gets them after this time. */
+    patienceMs: 20_000,
+    /** A job may lock the writers out while it is held, so the kit waits no longer for their writes. */
+    writerMs: 3000,
+    /** How often the kit looks whether a job is held or a database serves, and how often it writes beside a backup. */
+    pollMs: 50,
+  },
+
   /** Calls to the Docker engine. */
   containers: {
     /** Under load, the engine refuses some calls that it grants a moment later. */

@@ -72,11 +72,11 @@ export class CalledJob implements Job {
     observed.notInjected.record(this.#run, notInjected(fault, why));
   }
 
-  /** Only a source that changes can still be saved whole. */
+  /** Only a source that changes can still be saved whole. A service may also wait for its database, or copy its files. */
   #expectEffectOf(fault: SourceFault): void {
     if (this.runs.latest.wasSpared)
       this.noteNotInjected(fault, 'it saw no moment at which the job had read only a part');
-    else if (fault !== 'changing' && this.store.repository.hasLatest)
+    else if (fault !== 'changing' && !this.#driver.service && this.store.repository.hasLatest)
       this.noteNotInjected(fault, 'the job has saved all of its source nevertheless');
   }
 

@@ -123,6 +123,8 @@ export interface JobControls {
   changeData(changes: readonly Change[]): unknown;
   /** The kind of source, as a job file names it. */
   readonly source: string;
+  /** The service of a compose file in whose container the job runs. */
+  readonly service: string;
   /** Whether the user has given data of their own, which the change `sample` adds. */
   readonly hasSample: boolean;
   /** Hands each start of a program to the kit, until it is called without an argument. File operations are not seen meanwhile. */
@@ -148,7 +150,7 @@ export interface JobControls {
   /** Has the file operations of the next run recorded. */
   recordDisk(): void;
   /** Gives the store a state that a power loss at the end of the recorded run can leave. `choice` counts from 0. */
-  crashDisk(choice: number): DiskCrash;
+  crashDisk(choice: number): DiskCrash | Promise<DiskCrash>;
   /** The store is a folder. A file operation goes on by itself once it is served, so a kill comes before it. */
   readonly storesFiles: boolean;
   /** The date of version 0, in days since 1970. */
@@ -181,6 +183,22 @@ export interface ComparedSnapshot extends Snapshot {
   readonly isIncomplete?: boolean;
   /** The sorts of data that a restore has not given, and that the job does not promise. */
   readonly notRestored?: readonly DataSort[];
+  /** It lay on the disk of the database that it has saved, and was lost with that disk. */
+  readonly isOnSourceDisk?: boolean;
+  /** Set where the restore has followed the loss of the database's disk. */
+  readonly recovery?: Recovery;
+}
+
+/** What it has cost to lose the disk of a database, and to restore a snapshot. */
+export interface Recovery {
+  /** From the empty disk until the database served again. */
+  readonly ms: number;
+  /** The size of the data. */
+  readonly megabytes: number;
+  /** How many acknowledged writes the database lacked afterwards. */
+  readonly lostWrites: number;
+  /** Whether restores also replay a log that the database has archived after the backup. */
+  readonly replaysLog: boolean;
 }
 
 /** What a restore has given, or why it has reported failure. */

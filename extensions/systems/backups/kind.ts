@@ -55,6 +55,7 @@ export const backups: Kind<Backups, BackupStep> = {
     renewSource: 'function?',
     changeData: 'function?',
     source: 'string?',
+    service: 'string?',
     hasSample: 'boolean?',
     interceptPrograms: 'function?',
     restoreThrough: 'function?',

@@ -10,6 +10,7 @@ import {
   type ComparedSnapshot,
   type DiskCrash,
   type JobRequest,
+  type Recovery,
   type RequestFault,
   requestFaults,
   type Served,
@@ -63,6 +64,8 @@ const snapshotsSchema = listOf(
     lacksUnreadable: optional(flag),
     isIncomplete: optional(flag),
     notRestored: optional(listOf(oneOf(dataSorts))),
+    isOnSourceDisk: optional(flag),
+    recovery: optional(open<Recovery>({ ms: natural, megabytes: natural, lostWrites: natural, replaysLog: flag })),
   }),
 );
 

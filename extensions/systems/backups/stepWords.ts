@@ -6,9 +6,9 @@ import type { RequestFault, SourceFault } from './driver.ts';
 import {
   type BackupStep,
   type Denial,
-  END,
   type FailRestore,
   type Interrupt,
+  isMoment,
   isSourceFault,
   START,
   type Sweep,
@@ -45,7 +45,7 @@ export const tempWords = (bytes: number): string =>
 
 function pointWords({ at, like }: Interrupt | FailRestore): string {
   if (like?.startsWith(START)) return `start ${at} of \`${like.slice(START.length)}\``;
-  return like === END ? END : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
+  return like && isMoment(like) ? like : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
 }
 
 /** The step in words. */

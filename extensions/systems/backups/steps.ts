@@ -256,3 +256,10 @@ export const isSourceFault = (fault: string): fault is SourceFault => sourceFaul
 
 /** The power can also fail when the job has ended. No request has this form. */
 export const END = 'the end of the run';
+
+/** The requests of a job in a container are not seen. Its faults come at these two moments, and at the end. */
+export const BEGINNING = 'the start of the run';
+export const MIDDLE = 'the middle of the run';
+
+/** Whether a point is one of those moments, and no request. */
+export const isMoment = (like: string | undefined): boolean => [BEGINNING, MIDDLE, END].includes(like ?? '');

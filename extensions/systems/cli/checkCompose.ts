@@ -6,6 +6,7 @@
 import { parseAnyYaml, topOfYaml } from '../../../adapters/documents/yaml.ts';
 import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
 import { isObject } from '../../../model/util/json.ts';
+import { layoutOf } from '../compose/backup/layout.ts';
 import { missingFiles } from '../compose/copy/notes.ts';
 import { storageFor } from '../compose/copy/storage.ts';
 import { checkFurtherBlock } from '../compose/file/block.ts';
@@ -32,6 +33,8 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
 export async function checkComposeFiles(target: string): Promise<CheckedFile> {
   const cluster = clusterIn(await readComposeFiles(target));
   for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
+  const layout = layoutOf(cluster);
+  if (layout !== undefined) storageFor(layout.cluster, new Map());
   return {
     kind: 'compose file',
     warnings: placed(cluster.files, [...missingFiles(cluster), ...(cluster.files.warnings ?? [])]),

@@ -47,7 +47,7 @@ export async function composeStart(given: string | undefined, folder: string): P
   if (project['x-tabletproof'] !== undefined)
     return { files: [['compose.test.ts', testOf(own)]], advice: [`${target} has its block already`, command(own)] };
 
-  const { block, protocol, doubt, switchover } = proposalFor(project);
+  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
   const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
   const advice =

@@ -14,10 +14,13 @@ import { noteSecrets, redact } from '../../host/processes/secrets.ts';
 import { isStoreFile } from '../commands/names.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
 import { stdioSystem } from '../drivers/stdio/open.ts';
+import type { OpenSystem } from '../scenarios/driver.ts';
 
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {
   readonly open: (size?: number) => unknown;
+  /** Opens its backup job, if it is a compose file that has one. */
+  readonly backups?: OpenSystem | undefined;
   readonly source?: string;
   readonly functionName?: string;
   /** How many systems may be open at once, if that is known before one is open. */
@@ -34,7 +37,7 @@ async function loadYaml(name: string): Promise<LoadedDriver> {
   if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
   const { loadCompose } = await import('../compose/open.ts');
   const open = await loadCompose(name);
-  return { open, source: namedFiles(name)[0] ?? name, jobs: open.jobs };
+  return { open, backups: await open.backups?.(), source: namedFiles(name)[0] ?? name, jobs: open.jobs };
 }
 
 function throwRedacted(error: unknown): never {

@@ -7,8 +7,8 @@ import { UsageError } from '../../../cli/errors.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
 import { type SearchedSystem, unopened } from '../runner/failedOpen.ts';
+import { openTarget } from '../runner/jointTarget.ts';
 import { SelectionError } from '../runner/plan.ts';
-import { SystemTarget } from '../runner/target.ts';
 import { faults } from '../stores/faults/index.ts';
 import { loadDriver } from './load.ts';
 
@@ -27,14 +27,14 @@ function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
-  const { open: plain, source, jobs } = await loadDriver(name);
+  const { open: plain, backups, source, jobs } = await loadDriver(name);
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
   // A few named scenarios would hardly use further systems, whose starts slow the first down.
   const usesAllJobs = purpose === 'search' && jobs !== undefined && !options.scenario?.length;
-  return SystemTarget.open(open, {
+  const chosen = {
     ...options,
     suites: suite,
     properties,
@@ -43,7 +43,8 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
     source,
     firstSystems: usesAllJobs ? Math.min(options.jobs ?? jobs, jobs) : 1,
     isOver,
-  }).catch((error: unknown) => {
+  };
+  return openTarget(open, backups, chosen, options.cases).catch((error: unknown) => {
     if (error instanceof SelectionError) throw new UsageError(error.message);
     if (purpose === 'search' || purpose === 'replay') return unopened(error);
     throw error;

@@ -209,7 +209,7 @@ export const mysql: Protocol<Isolation> = {
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
   recognition: {
     servers: /mysql|mariadb|percona|galera|tikv/,
-    starts: /\b(mysqld|mariadbd|galera_new_cluster|tikv)/,
+    starts: /\b(mysqld(?!ump)|mariadbd|galera_new_cluster|tikv)/,
     replicates: ATTACHES,
     portFrom: ['--port', 'MYSQL_TCP_PORT', 'MYSQL_PORT_NUMBER', 'MARIADB_PORT_NUMBER'],
     dataFrom: ['--datadir', '--data-dir'],

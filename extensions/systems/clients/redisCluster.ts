@@ -197,7 +197,7 @@ export const redisCluster: Protocol<Pick<RedisClusterOptions, 'wait'>> = {
     guess(nodes, others) {
       const [first] = nodes;
       if (first === undefined || [...nodes, ...others].some((each) => each.says(/--cluster\s+create/))) return {};
-      if (nodes.some((node) => node.mentions(/_CLUSTER_CREATOR$/))) return {};
+      if ([...nodes, ...others].some((each) => each.mentions(/_CLUSTER_CREATOR$/))) return {};
       const addresses = nodes.map(
         (node) => `${node.name}:${node.setting(ofAnyServer.portFrom ?? [])?.value ?? redis.port}`,
       );

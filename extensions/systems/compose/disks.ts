@@ -89,7 +89,8 @@ async function startKeeper({ docker, lease, toolImage, onLoopDevices }: DiskOpti
 
 /** The disks of one copy of a cluster. */
 export class Disks {
-  readonly #devices = new Map<Disk, string>();
+  /** By the volumes of the disks. */
+  readonly #devices = new Map<string, string>();
   /** The nodes on whose disks the workload's data was seen. */
   readonly #proven = new Set<string>();
   /** Older files came from the image. */
@@ -114,7 +115,7 @@ export class Disks {
     for (const disk of disks) {
       if (onLoopDevices) {
         const device = await created.shell.run(CREATE, disk.volume, `${gigabytes}`);
-        created.#devices.set(disk, device);
+        created.#devices.set(disk.volume, device);
         await createVolume(disk, { type: 'ext4', device, o: OPTIONS });
       }
       await created.shell.run(accessScript(pathOf(disk), disk.access));
@@ -128,6 +129,23 @@ export class Disks {
    */
   async expectPresent(): Promise<void> {
     await this.shell.run(this.options.onLoopDevices ? EXPECT_MEMORY : ':');
+  }
+
+  /** Some of these disks, for the faults and scripts that are meant only for them. */
+  only(disks: readonly Disk[]): Disks {
+    const some = new Disks(this.options, disks, this.shell);
+    for (const [volume, device] of this.#devices) some.#devices.set(volume, device);
+    return some;
+  }
+
+  /** Runs a script in the container that has the disks mounted, and gives its output. */
+  run(script: string, ...args: readonly string[]): Promise<string> {
+    return this.shell.run(script, ...args);
+  }
+
+  /** The same once for each disk, whose folder is the first argument. */
+  runOnEach(script: string, ...args: readonly string[]): Promise<readonly string[]> {
+    return Promise.all(this.disks.map((disk) => this.run(script, pathOf(disk), ...args)));
   }
 
   /** The other services that mount a disk of these nodes. */
@@ -150,7 +168,7 @@ export class Disks {
   /** Discards what was not synced, and says whether a file of the kit's went with it. No container may use the disks. */
   async cutPower(nodes: readonly string[]): Promise<boolean> {
     const outputs = this.#of(nodes).map((disk) =>
-      this.shell.run(CUT_POWER, disk.volume, this.#devices.get(disk) ?? ''),
+      this.shell.run(CUT_POWER, disk.volume, this.#devices.get(disk.volume) ?? ''),
     );
     return (await Promise.all(outputs)).every((output) => output.endsWith('gone'));
   }

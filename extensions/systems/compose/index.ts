@@ -16,9 +16,11 @@ export function composeSystem<Driver extends Store = Replicated>(
 ): OpenSystem<Driver>;
 export function composeSystem(...files: readonly [string, ...string[]]): OpenSystem<Store> {
   let loading: Promise<OpenSystem<Store>> | undefined;
-  return async () => {
-    const { loadCompose } = await import('./open.ts');
-    loading ??= loadCompose(files.join(','));
-    return (await loading)();
-  };
+  function load(): Promise<OpenSystem<Store>> {
+    loading ??= import('./open.ts').then(({ loadCompose }) => loadCompose(files.join(',')));
+    return loading;
+  }
+  // A file that cannot be loaded fails when its first system is opened, and so gets the verdict unknown.
+  const backups = async () => (await load().catch(() => undefined))?.backups?.();
+  return Object.assign(async () => (await load())(), { backups });
 }

@@ -13,6 +13,8 @@ import type { OpenClient } from '../clients/protocol.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
+import { layoutOf } from './backup/layout.ts';
+import { backupService } from './backup/open.ts';
 import { catchUpOf } from './catchUp.ts';
 import { openClient, type Roles } from './clients.ts';
 import { notesOn } from './copy/notes.ts';
@@ -35,15 +37,15 @@ const SIDE_BY_SIDE = { copies: 3, services: 30 };
 
 const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
 
-async function blueprintOf(target: string): Promise<Blueprint> {
-  const cluster = clusterIn(await readComposeFiles(target));
+/** @param first the blueprint of another copy of the same files, whose images are not built again. */
+async function blueprintOf(cluster: Cluster, first?: Blueprint): Promise<Blueprint> {
   const runbooks = await runbooksOf(cluster);
   [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
   await expectLocalEngine();
   const engine = await Engine.open();
   async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
-    const images = await imagesOf(engine, stage, before?.images);
+    const images = await imagesOf(engine, stage, (before ?? first)?.images);
     return { images, storage: storageFor(stage, images.volumes, before?.storage, images.declaredVolumes) };
   }
   const materials = await materialsOf(runbooks.whole);
@@ -57,7 +59,7 @@ async function blueprintOf(target: string): Promise<Blueprint> {
     stages,
     engine,
     toolImage: tools,
-    obstacles: await obstaclesIn(engine, tools),
+    obstacles: first?.obstacles ?? (await obstaclesIn(engine, tools)),
   };
 }
 
@@ -79,6 +81,7 @@ function declarationsOf(cluster: Cluster) {
       ...(!isSharded(block) && !block.incremental && { 'CL-1': 'the block does not say incremental: true' }),
       ...block.notPromised,
     },
+    ...(block.backup !== undefined && { hasBackup: true }),
     ...(block.budget !== undefined && { budget: block.budget }),
     ...(block.outageMs !== undefined && { outageMs: block.outageMs }),
     ...(writeTimeoutMs !== undefined && { writeTimeoutMs }),
@@ -201,6 +204,13 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
  * @throws TargetError if Compose, the engine, an image or a library is missing.
  */
 export async function loadCompose(target: string): Promise<OpenSystem<ComposeDriver> & { readonly jobs: number }> {
-  const blueprint = await blueprintOf(target);
-  return Object.assign(() => openCopy(blueprint).catch(asTargetError), { jobs: jobsOf(blueprint) });
+  const cluster = clusterIn(await readComposeFiles(target));
+  const layout = layoutOf(cluster);
+  if (layout !== undefined) expectOrdinaryMounts(layout.cluster);
+  const blueprint = await blueprintOf(cluster);
+  const backups = layout && backupService(await blueprintOf(layout.cluster, blueprint), layout);
+  return Object.assign(() => openCopy(blueprint).catch(asTargetError), {
+    jobs: jobsOf(blueprint),
+    backups: async () => backups,
+  });
 }

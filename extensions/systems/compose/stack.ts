@@ -69,7 +69,7 @@ export class Stack implements Resource {
   readonly ports: Record<string, number> = {};
   readonly firewall = new Firewall((node) => this.server(node).isStopped);
   readonly revivals = new Revivals(async (service) => {
-    const container = await this.#containerOf(service);
+    const container = await this.containerOf(service);
     await (this.#servers.get(service)?.start() ?? persistently(() => container.start()).catch(accepting(304)));
   });
   readonly #lease: Lease;
@@ -103,8 +103,11 @@ export class Stack implements Resource {
     return this.#disks;
   }
 
-  /** Starts all services as `docker compose up` does, with their dependencies and health checks. */
-  async start(): Promise<void> {
+  /**
+   * Starts all services as `docker compose up` does, with their dependencies and health checks.
+   * @param amend changes the rewritten file.
+   */
+  async start(amend = (file: Rewritten): Rewritten => file): Promise<void> {
     const { cluster, runbooks, storage, engine, toolImage, obstacles } = this.blueprint;
     const { whole } = runbooks;
     const gigabytes = cluster.block.diskGigabytes ?? USUAL_DISK_GIGABYTES;
@@ -113,7 +116,7 @@ export class Stack implements Resource {
     this.#disks = await this.#make(() => Disks.create(options, [...storage.places.disks.values()]));
     if (storage.files.length > 0) this.#filesFolder = await this.#make(() => this.#createFilesVolume());
     await this.#make(() => createFixedNetworks(engine.docker, this.#lease, whole));
-    this.#file = this.#rewritten(whole, this.blueprint);
+    this.#file = amend(this.#rewritten(whole, this.blueprint));
     // A later service has its address and its disks from the start, like a machine that waits for its server.
     const later = Object.keys(without(whole.project.services, Object.keys(cluster.project.services)));
     for (const service of later) this.#absent.add(service);
@@ -203,7 +206,7 @@ export class Stack implements Resource {
    */
   async run({ service, run }: Command, signal: AbortSignal = new AbortController().signal): Promise<void> {
     const command = typeof run === 'string' ? ['sh', '-ec', run] : run;
-    const { exitCode, output } = await executeUntil(signal, await this.#containerOf(service), command);
+    const { exitCode, output } = await executeUntil(signal, await this.containerOf(service), command);
     if (exitCode === 0) return;
     const said = withoutPasswords(output).trim().slice(-400);
     throw new Error(`a command in ${service} ended with exit code ${exitCode}${said && `: ${said}`}`);
@@ -211,7 +214,7 @@ export class Stack implements Resource {
 
   /** Starts a shell command whose input and output the caller has. */
   launch(service: string, script: string, environment: Readonly<Record<string, string>>): Running {
-    const { ended, ...streams } = launchIn(this.#containerOf(service), { command: ['sh', '-c', script], environment });
+    const { ended, ...streams } = launchIn(this.containerOf(service), { command: ['sh', '-c', script], environment });
     return { ...streams, ended: ended.then((failure) => failure && withoutPasswords(failure).slice(0, 500)) };
   }
 
@@ -258,7 +261,7 @@ export class Stack implements Resource {
 
   /** Stops a service as `docker compose stop` would. A container that is to be recreated stays, to hand on its anonymous volumes. */
   async #retire(service: string): Promise<void> {
-    const [server, container] = [this.#servers.get(service), await this.#containerOf(service)];
+    const [server, container] = [this.#servers.get(service), await this.containerOf(service)];
     await (server?.shutDown() ?? persistently(() => container.stop()).catch(accepting(304)));
     if (server) server.exitCode = undefined;
     if (!this.has(service)) await persistently(() => container.remove({ v: true })).catch(accepting(404));
@@ -325,7 +328,8 @@ export class Stack implements Resource {
     }));
   }
 
-  async #containerOf(service: string): Promise<Container> {
+  /** @throws Error if the service has none. */
+  async containerOf(service: string): Promise<Container> {
     const found = (await this.#list()).find((each) => each.service === service);
     if (found === undefined) throw new Error(`${service} has no container`);
     return found.container;
@@ -333,7 +337,7 @@ export class Stack implements Resource {
 
   async #takeOver(node: string, { project } = this.blueprint.cluster): Promise<void> {
     const service = project.services[node] ?? {};
-    const container = await this.#containerOf(node);
+    const container = await this.containerOf(node);
     const server = await Server.of(container, {
       isRestarted: (exitCode, restarts) => isRestarted(service, exitCode, restarts),
       async runHooks(kind) {
@@ -345,7 +349,7 @@ export class Stack implements Resource {
   }
 
   async #findPorts(): Promise<void> {
-    const gate = await this.#containerOf(GATE);
+    const gate = await this.containerOf(GATE);
     const { Ports } = (await persistently(() => gate.inspect())).NetworkSettings;
     for (const [{ name }, port] of gatePorts(this.blueprint.runbooks.whole))
       this.ports[name] = Number(Ports[`${port}/tcp`]?.[0]?.HostPort);
@@ -353,7 +357,7 @@ export class Stack implements Resource {
 
   async #findNetwork(service: string): Promise<void> {
     const cluster = this.blueprint.runbooks.whole;
-    const container = await this.#containerOf(holderOf(service));
+    const container = await this.containerOf(holderOf(service));
     const networks = Object.values((await persistently(() => container.inspect())).NetworkSettings.Networks);
     const node = cluster.block.sides?.[service] ?? service;
     const hardwareAddresses = networks.map(({ MacAddress }) => MacAddress);

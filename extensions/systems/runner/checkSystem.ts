@@ -18,6 +18,7 @@ import type { HistoryPlace } from '../history/files.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { type SearchedSystem, unopened } from './failedOpen.ts';
+import { JointTarget, openTarget } from './jointTarget.ts';
 import type { SystemFailure } from './outcome.ts';
 import type { Omission, Selection } from './plan.ts';
 import { recheck } from './recheck.ts';
@@ -61,7 +62,7 @@ export async function searchSystem(
 ) {
   const file = options.replayTarget?.replace(/^system:/, '');
   const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
-  const target: SearchedSystem = await SystemTarget.open(open, options).catch(unopened);
+  const target: SearchedSystem = await openTarget(open, await system.backups?.(), options).catch(unopened);
   const { seed = 1, runs = target.usualRuns ?? 0, shrinkExecutions = target.usualShrink ?? 0 } = options;
   const isBrief = options.runs === undefined && options.shrinkExecutions === undefined;
   const afterViolationMs = isBrief && options.timeLimitMs === undefined ? target.usualAfterViolationMs : undefined;
@@ -82,7 +83,11 @@ export async function searchSystem(
  */
 export async function checkSystem(open: OpenSystem, options: SystemOptions = {}): Promise<SystemResult> {
   const { target, result } = await searchSystem(open, { ...options, out: undefined });
-  return systemResult(target, result, target instanceof SystemTarget ? target.plan.omitted : []);
+  return systemResult(
+    target,
+    result,
+    target instanceof SystemTarget || target instanceof JointTarget ? target.omitted : [],
+  );
 }
 
 function systemResult(

@@ -129,3 +129,16 @@ export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried
     ),
   };
 }
+
+/** The same for the parts of one run, such as a store and its backup job. */
+export function joinedScope(parts: readonly ReturnType<typeof scopeOf>[]): ReturnType<typeof scopeOf> {
+  return {
+    notChecked: parts.flatMap(({ notChecked }) => notChecked),
+    notSelected: parts.flatMap(({ notSelected }) => notSelected),
+    notTried: parts.flatMap(({ notTried }) => notTried),
+    usualLimits: parts.flatMap(({ usualLimits = [] }) => usualLimits),
+    isLibrary: false,
+    notes: [...new Set(parts.flatMap(({ notes = [] }) => notes))],
+    faults: parts.flatMap(({ faults }) => faults),
+  };
+}

@@ -25,7 +25,7 @@ import type { Opened } from '../history/events.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import { promisesIn } from './header.ts';
-import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { ATTEMPTS, checkedRun, cutAt, joinedScope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { planFor } from './plan.ts';
 import { type OnRun, readHistory } from './readHistory.ts';
 import { wasPlanned } from './storedPlan.ts';
@@ -126,35 +126,59 @@ class Recheck {
   }
 }
 
+/** The histories of one target. The run of a compose file may have two: the store, and its backup service. */
+interface Part {
+  readonly headers: [Opened, ...Opened[]];
+  readonly runs: Parameters<OnRun>[];
+}
+
+function checkOf({ headers, runs }: Part): Recheck {
+  // The search has made its plan for the cluster of the usual size.
+  const usual = headers.find(({ nodes }) => nodes === undefined) ?? headers[0];
+  const check = new Recheck(usual, new Set(runs.flatMap(([{ name }]) => name ?? [])));
+  for (const played of runs) check.add(...played);
+  return check;
+}
+
 /**
  * @throws DataError if a history is damaged, too large or of another run.
  * @throws MissingInputError
  */
 export async function recheck(histories: HistoryPlaces) {
-  const headers: Opened[] = [];
-  const runs: Parameters<OnRun>[] = [];
+  const parts = new Map<boolean, Part>();
   let firstProblem: string | undefined;
   for (const [name, path] of histories) {
     const { problem, cutOff } = await readHistory(path, name, (header) => {
-      if (runOf(header) !== runOf(headers[0] ?? header))
+      const isOfService = header.driver.service !== undefined;
+      const part = parts.get(isOfService) ?? { headers: [header], runs: [] };
+      if (runOf(header) !== runOf(part.headers[0]))
         throw lineError(path, 1, 'its driver or options differ from those of the first', 'the histories of one run');
-      headers.push(header);
-      return (...played) => runs.push(played);
+      parts.set(isOfService, part);
+      part.headers.push(header);
+      return (...played) => part.runs.push(played);
     });
     firstProblem ??= cutOff?.message ?? problem;
   }
-  // The search has made its plan for the cluster of the usual size.
-  const usual = headers.find(({ nodes }) => nodes === undefined) ?? headers[0];
-  if (usual === undefined) throw new RangeError('there is no history to check');
-  const check = new Recheck(usual, new Set(runs.flatMap(([{ name }]) => name ?? [])));
-  check.interrupt(firstProblem);
-  for (const played of runs) check.add(...played);
-  const { target, plan, result, header } = check;
+  const checks = [false, true].flatMap((isOfService) => parts.get(isOfService) ?? []).map(checkOf);
+  const [first] = checks;
+  if (first === undefined) throw new RangeError('there is no history to check');
+  if (first.header.isJoint && checks.length === 1)
+    firstProblem ??= `these histories lack those of the ${parts.has(true) ? 'store' : 'backup'}`;
+  const results = checks.map((check) => {
+    check.interrupt(firstProblem);
+    return check.result;
+  });
+  const targets = checks.map(({ target }) => target);
   return {
-    target: { ...target, histories: [...histories.keys()] },
-    omitted: plan.omitted,
-    result,
-    kit: header.kit,
-    seed: header.selection?.seed ?? 1,
+    target: {
+      ...first.target,
+      ...(checks.length > 1 && joinedScope(targets)),
+      properties: targets.flatMap(({ properties }) => properties),
+      histories: [...histories.keys()],
+    },
+    omitted: checks.flatMap(({ plan }) => plan.omitted),
+    result: { ...mergeResults(results), goals: results.flatMap(({ goals }) => goals) },
+    kit: first.header.kit,
+    seed: first.header.selection?.seed ?? 1,
   };
 }

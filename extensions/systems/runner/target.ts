@@ -49,6 +49,8 @@ export interface TargetOptions extends Selection, HistoryPlace {
   readonly onStep?: (text: string) => void;
   /** Whether to give up opening the first system. */
   readonly isOver?: () => boolean;
+  /** The histories of the run, if another target shares them. */
+  readonly files?: HistoryFiles;
 }
 
 const asTargetError = (error: unknown): unknown =>
@@ -82,9 +84,9 @@ function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
   const selection = { seed, suites, properties, scenarios, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
   const planned = [...new Set(plan.goals.flatMap(({ cases }) => cases.map(({ name }) => name)))];
   const recording: Recording = {
-    files: new HistoryFiles(options),
+    files: options.files ?? new HistoryFiles(options),
     checked: plan.properties.map(({ id }) => id),
-    origin: { selection, planned },
+    origin: { selection, planned, ...(options.files && { isJoint: true }) },
     working: new Set(),
     onStep: options.onStep,
     strays: [],
@@ -181,6 +183,10 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   get arbitrary(): ScenariosWithEarlier {
     return this.#prepared.arbitrary;
+  }
+
+  get omitted(): Plan['omitted'] {
+    return this.plan.omitted;
   }
 
   get notChecked() {

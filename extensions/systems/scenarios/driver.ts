@@ -24,4 +24,7 @@ export interface SystemDriver {
 }
 
 /** The default export of a driver's file. Each call opens a new, empty system, which need not be ready yet. */
-export type OpenSystem<Driver extends SystemDriver = SystemDriver> = (size?: number) => Driver | Promise<Driver>;
+export type OpenSystem<Driver extends SystemDriver = SystemDriver> = ((size?: number) => Driver | Promise<Driver>) & {
+  /** Set where the kit has read a compose file. It gives the file's backup job, which is checked in the same run. */
+  readonly backups?: () => Promise<OpenSystem | undefined>;
+};

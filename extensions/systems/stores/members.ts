@@ -20,6 +20,7 @@ export const storeMembers: MemberTypes<Store> = {
   stop: 'function',
   start: 'function',
   restarts: 'object?',
+  hasBackup: 'boolean?',
   readValue: 'function?',
   valueBytes: 'count?',
   largestValueBytes: 'count?',

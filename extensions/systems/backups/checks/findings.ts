@@ -17,6 +17,7 @@ const causes = {
     'since a restore needs the lost machine',
     'if you keep a copy of a key elsewhere, name it under `keptElsewhere`',
   ],
+  volume: ['since the backups lie on the volume of the database', 'write them to another disk or machine'],
   restore: [
     'since the restore goes on after an error',
     'begin it with `set -euo pipefail`; if a tool hides the error, check what it has restored',
@@ -133,6 +134,7 @@ export class Findings implements View {
 
   #harmOf({ property, kind }: Violation, cause: Cause | undefined): (typeof harms)[number] | undefined {
     const { restorable, hasLostNewest } = this.#repository;
+    if (cause === 'volume') return 'no backup is left';
     if (cause === 'restore') return 'a restore reports success with less data';
     if (property === 'SN-25') return 'a run reports success without a backup';
     if (property === 'SP-3')
@@ -145,6 +147,7 @@ export class Findings implements View {
   #causeOf({ property, kind }: Violation): Cause | undefined {
     const { cause, latest } = this.#runs;
     const { damaged, hasLatest, hasLost, hasChangedInPlace } = this.#repository;
+    if (damaged?.isOnSourceDisk) return 'volume';
     if (latest.disturbance?.do === 'loseMachine') return 'machine';
     if (kind === RESTORE_KIND) return 'restore';
     if (!OF_BACKUPS.test(kind) && !(property === 'SN-1' && this.#isAtListing)) return undefined;
@@ -169,7 +172,7 @@ export class Findings implements View {
   #explaining(cause: Cause): readonly Cause[] {
     const { hasLost, damaged } = this.#repository;
     if (cause === 'varied') return ['calm'];
-    if (['calm', 'incomplete', 'machine', 'restore'].includes(cause)) return [];
+    if (['calm', 'incomplete', 'machine', 'volume', 'restore'].includes(cause)) return [];
     const ofData: readonly Cause[] = damaged?.isIncomplete ? ['incomplete'] : [];
     if (cause === 'unclear') return ['calm', 'misled', 'early', ...telling, ...ofData];
     const isCutShort = cause === 'power' && this.#runs.latest.hit !== undefined;

@@ -20,6 +20,9 @@ function exemption(driver: Backups, id: string): Exemption | undefined {
   return { status: 'not applicable', reason };
 }
 
+/** Fills the table of a job file. */
+export const nightsLost: Check<Backups, BackupStep> = { properties: [], checker: () => costs };
+
 /** Most scenarios decide several properties, so their goals are in `goals.ts`, and not with the checks. */
 export const checks: readonly Check<Backups, BackupStep>[] = [
   { properties: [], checker: () => coverage },
@@ -59,5 +62,5 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
     exemption,
   },
   { properties: [], checker: () => facts },
-  { properties: [], checker: () => costs },
+  nightsLost,
 ];

@@ -9,7 +9,7 @@ import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DiskCrash, RequestFault } from '../driver.ts';
 import { type FaultyRestore, observed, type RunBegins, type SeenRequest } from '../observations.ts';
-import { type BackupStep, faultNameOf, START } from '../steps.ts';
+import { type BackupStep, faultNameOf, isMoment, START } from '../steps.ts';
 import { sourceWords, tempWords } from '../stepWords.ts';
 
 /** The latest run of the job, together with a second one that overlaps it. */
@@ -98,6 +98,7 @@ export class Runs implements View {
 
   /** What the job's requests are called. */
   get unit(): string {
+    if (this.context.header.driver.service) return 'moment';
     return this.context.header.driver.storesFiles ? 'file operation' : 'request';
   }
 
@@ -201,6 +202,10 @@ export class Runs implements View {
     if (isTruncated && latest.disturbance?.do === 'shortPages') this.#meet('listings came in short pages', line);
     if (fault === undefined || latest.hit) return;
     latest.hit = request;
+    if (isMoment(text)) {
+      this.#meet(`${fault === 'kill' ? 'killed in' : causes[fault]} ${text}`, line);
+      return;
+    }
     const point =
       kind === 'start' ? `the start of \`${text.slice(START.length)}\`` : `${this.unit} ${number}, \`${text}\``;
     const twice = this.cause?.fault === fault && this.cause.run === this.#before ? 'for the second run in a row, ' : '';

@@ -105,6 +105,8 @@ export class Storage {
     this.#volumes = places.volumes;
     for (const node of cluster.nodes) this.#guarded(node, '', () => this.#addDisks(node));
     for (const disks of this.#disksBySource.values()) this.#expectApart(disks);
+    for (const [service, folders] of Object.entries(cluster.furtherDisks ?? {}))
+      this.#guarded(service, '', () => this.#addFurtherDisks(service, folders));
     for (const [name, service] of Object.entries(cluster.project.services)) {
       this.#mounts.set(name, this.#mountsFor(name, service));
       this.#checkGrantedFiles(name, service);
@@ -119,9 +121,19 @@ export class Storage {
     return this.#mounts.get(service) ?? [];
   }
 
-  #addDisks(node: string): void {
+  /** A folder that has a disk already is shared with that. */
+  #addFurtherDisks(service: string, given: readonly string[] | 'data'): void {
+    const mounts = this.cluster.project.services[service]?.volumes ?? [];
+    const hasDisk = (folder: string): boolean =>
+      this.disks.some((disk) => disk.node === service && disk.folder === folder) ||
+      mounts.some((mount) => normalized(mount.target) === folder && this.#disksBySource.has(this.#keyOf(mount) ?? ''));
+    const folders = given === 'data' ? dataFoldersOf(this.cluster, service, this.images) : given;
+    for (const folder of folders) if (!hasDisk(folder)) this.#addDisks(service, [folder]);
+  }
+
+  #addDisks(node: string, folders = dataFoldersOf(this.cluster, node, this.images)): void {
     const mounts = this.cluster.project.services[node]?.volumes ?? [];
-    for (const folder of dataFoldersOf(this.cluster, node, this.images)) {
+    for (const folder of folders) {
       const mount = mounts.find(({ target }) => normalized(target) === folder);
       const bound = mount && boundFolder(this.cluster.project, mount);
       if (bound !== undefined && /^\/(dev\/shm|run)(\/|$)/.test(bound))

@@ -27,6 +27,7 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { protocolNamed, protocols } from '../../clients/protocols.ts';
 import type { Budget } from '../../stores/driver/budget.ts';
 import { storeBudgetSchema } from '../../stores/members.ts';
+import { type WrittenBackup, writtenBackupSchema } from './backup.ts';
 import { withIntendedTypes } from './intendedTypes.ts';
 import { commandSchema, type WrittenProcedures, writtenProceduresSchema } from './procedures.ts';
 import { type Project, replicasOf } from './project.ts';
@@ -64,6 +65,7 @@ export interface Block {
   readonly setup?: readonly Command[];
   readonly repair?: readonly Command[];
   readonly procedures?: WrittenProcedures;
+  readonly backup?: WrittenBackup;
   readonly staleReads?: boolean;
   readonly monotonicReads?: boolean;
   readonly dynamicQuorum?: boolean;
@@ -116,6 +118,10 @@ const commonKeys: Members<Block> = {
   procedures: optional(
     "An operator's runbooks by their names, which are rehearsed and interrupted.",
     writtenProceduresSchema,
+  ),
+  backup: optional(
+    "The service that backs the database up. Its backups are restored after the loss of the database's disk.",
+    writtenBackupSchema,
   ),
   staleReads: optional('Whether reads may lag.', flag),
   monotonicReads: optional('Promises that what was once read stays.', flag),
@@ -200,6 +206,7 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
   const servicesOf = (list: readonly Command[]) => list.map(({ service }) => service);
   return [
     ...unknownNames('/nodes', block.nodes, either, 'service that is started'),
+    ...unknownNames('/backup/service', block.backup ? [block.backup.service] : [], all, 'service'),
     ...unknownNames('/skip', skip, all, 'service'),
     ...unknownNames('/leader', [leader], [...nodes, ANY_NODE], 'node'),
     ...unknownNames('/entry', [block.entry ?? []].flat().map(serviceIn), either, 'service'),

@@ -41,11 +41,13 @@ export interface Cluster {
   readonly setup: readonly Command[];
   readonly repair: readonly Command[];
   readonly login: Login;
+  /** The folders of further services that get disks, as those for backups do. `data` stands for a server's data folders. */
+  readonly furtherDisks?: Readonly<Record<string, readonly string[] | 'data'>>;
   readonly notes: readonly string[];
 }
 
-function withoutBlock({ paths, project }: ComposeFiles): DataError {
-  const { block, doubt } = proposalFor(project);
+function withoutBlock({ paths, project, allProfiles }: ComposeFiles): DataError {
+  const { block, doubt } = proposalFor(project, allProfiles);
   const advice =
     doubt !== undefined
       ? `${doubt} Add this, with your own commands:\n\n${block}`
@@ -128,6 +130,7 @@ function noteBlockSecrets(block: Block, { password = '' }: Login): void {
   [password, ...passwordsOf(block)].forEach(notePassword);
   for (const { run } of [...setup, ...repair]) notePasswordsIn(run);
   for (const { run, until } of ofProcedures) notePasswordsIn(run ?? until ?? '');
+  for (const command of Object.values(block.backup ?? {})) if (typeof command === 'string') notePasswordsIn(command);
   for (const key of ['write', 'read']) notePasswordsIn(String(Reflect.get(block, key) ?? ''));
 }
 
@@ -156,7 +159,10 @@ export function clusterIn(files: ComposeFiles): Cluster {
  */
 export function clusterWith(files: ComposeFiles, block: Block): Cluster {
   const given = files.project;
-  const { skip = [], leader } = block;
+  const { leader, backup } = block;
+  // The schedule of a backup service would disturb the faults of the database, so it has a copy of its own.
+  const isApart = backup !== undefined && !block.nodes.includes(backup.service);
+  const skip = [...new Set([...(block.skip ?? []), ...(isApart ? [backup.service] : [])])];
   const protocol = protocolNamed(block.client);
   const started = Object.entries(given.services).filter(
     ([name, service]) => !skip.includes(name) && replicasOf(service) > 0,
@@ -190,7 +196,7 @@ export function clusterWith(files: ComposeFiles, block: Block): Cluster {
     notes: [
       ...files.notes,
       ...(login.sources.length > 0 ? [`The client takes ${login.sources.join(', ')} from ${from}.`] : []),
-      ...(skip.length > 0 ? [`Not started: ${skip.join(', ')}.`] : []),
+      ...(block.skip?.length ? [`Not started: ${block.skip.join(', ')}.`] : []),
     ],
   };
 }

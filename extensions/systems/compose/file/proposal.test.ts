@@ -23,7 +23,7 @@ test.each<[string, Record<string, Service>, object]>([
       cache: { image: 'redis' },
       metrics: { image: 'prom/mysqld-exporter', privileged: true },
     },
-    { client: 'mysql', nodes: ['db', 'db-replica'], leader: 'db', quorum: 1, skip: ['metrics'] },
+    { client: 'mysql', nodes: ['db', 'db-replica'], leader: 'db', quorum: 1, skip: ['cache', 'metrics'] },
   ],
   [
     'one image in three roles',
@@ -60,7 +60,7 @@ test.each<[string, Record<string, Service>, object]>([
       'db-backup': { image: 'mariadb', environment: { MARIADB_REPLICATION_MODE: 'slave' } },
       backup: { image: 'mariadb' },
     },
-    { client: 'mysql', nodes: ['main', 'db-backup'], leader: 'main', quorum: 1 },
+    { client: 'mysql', nodes: ['main', 'db-backup'], leader: 'main', quorum: 1, skip: ['backup'] },
   ],
   [
     'a shell, and a proxy whose statistics come first',

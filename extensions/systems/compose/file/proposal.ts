@@ -6,20 +6,18 @@
 import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import type { Protocol } from '../../clients/protocol.ts';
-import { protocols } from '../../clients/protocols.ts';
 import type { Guesses } from '../../clients/recognition.ts';
+import { backupProposalFor } from './backupProposal.ts';
 import { containersOf } from './block.ts';
 import { holdsData, loginFor } from './conventions.ts';
+import { namesHost } from './destinations.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { unsafeSettings } from './safety.ts';
+import { DASHBOARD, followsBySettings, primaryAmong } from './servers.ts';
+import { isApplication, type SeenStore, storesIn } from './stores.ts';
 import { switchoverFor } from './switchovers.ts';
 import { imageName, type View, viewOf } from './view.ts';
-
-const HELPER = /exporter|admin|backup|dump|init|setup|client|insight|commander|express|^mc$|^ui$|-ui$/;
-const DASHBOARD = /adminer|phpmyadmin|pgadmin|pgbadger|mongo-express|insight|commander|grafana|prometheus|exporter/;
-const FOLLOWER = /slave|replica|secondary|standby|follower/;
-const SHELL = /^(ba|a|da)?sh$/;
 
 /** A proposal for the block. */
 export interface Proposal {
@@ -33,49 +31,19 @@ export interface Proposal {
   readonly switchover?: string | undefined;
 }
 
-/** Whether the settings of a service make it copy another. Undefined if they do not say. */
-function followsBySettings(service: View): boolean | undefined {
-  const modes = Object.entries(service.variables).filter(([name]) => name.endsWith('REPLICATION_MODE'));
-  if (modes.length > 0) return modes.some(([, mode]) => FOLLOWER.test(mode ?? ''));
-  return service.mentions(/^(--replicaof|--slaveof|pg_basebackup|\w+_MASTER_HOST)$/) || undefined;
-}
-
-/** Whether a service's own command starts the server. Undefined if it has none, or runs a script that cannot be read. */
-function startsServer(view: View, starts: RegExp | undefined): boolean | undefined {
-  const [program = ''] = view.labels;
-  if (starts === undefined || program === '' || /^-|\.conf$/.test(program)) return undefined;
-  const { scripts, words } = view;
-  if ([view.command, ...scripts].some((text) => starts.test(text) || /entrypoint\S* [\w"$]/.test(text))) return true;
-  const isUnread = words.some((word) => word.endsWith('.sh')) || (!SHELL.test(program) && words[0]?.includes('/'));
-  return scripts.length === 0 && isUnread ? undefined : false;
-}
-
-function protocolOf(view: View): Protocol | undefined {
-  if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
-  const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
-  const [protocol] = labels.flatMap((label) =>
-    protocols.filter(({ recognition }) => recognition.servers.test(label) && recognition.isOwn?.(view) !== false),
-  );
-  if (protocol === undefined) return undefined;
-  const { recognition } = protocol;
-  if (recognition.isAuxiliary?.(view) || recognition.isVoter?.(view) || view.isLabelled(DASHBOARD)) return undefined;
-  // A name such as "backup" says less than what the service runs.
-  const isServer =
-    startsServer(view, recognition.starts) ?? (followsBySettings(view) !== undefined || !view.isLabelled(HELPER));
-  return isServer ? protocol : undefined;
-}
-
-/** The one node that does not look like a replica, if there is just one. */
-function primaryAmong(nodes: readonly View[]): View | undefined {
-  const leaders = nodes.filter((node) => !(followsBySettings(node) ?? FOLLOWER.test(node.name)));
-  return leaders.length === 1 ? leaders[0] : undefined;
+/** The store that the block is about, among all that the file has. */
+interface Choice {
+  readonly store: SeenStore;
+  readonly stores: readonly SeenStore[];
+  /** The services that are not its nodes. */
+  readonly others: readonly View[];
 }
 
 function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Guesses): Guesses {
   if (leadership !== 'primary') return {};
   const leader = primaryAmong(nodes);
   return leader !== undefined && own.failover === undefined
-    ? { leader: [leader.name, 'the others look like its replicas'] }
+    ? { leader: [leader.name, nodes.length === 1 ? 'it is the only node' : 'the others look like its replicas'] }
     : {};
 }
 
@@ -124,110 +92,181 @@ function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly 
   };
 }
 
-/** The kit's client takes the place of the application, which seldom starts without the rest of its world. */
-function isApplication({ services }: Project, view: View): boolean {
-  const isNeeded = Object.values(services).some(({ depends_on = {} }) => view.name in depends_on);
-  const isKnown = protocols.some(
-    ({ recognition }) => view.isLabelled(recognition.servers) || recognition.isVoter?.(view),
-  );
-  return Boolean(view.service.build && view.service.ports?.length) && !isNeeded && !isKnown && !view.isLabelled(PROXY);
+/** These services, and all that they wait for. */
+function withDependencies(project: Project, names: readonly string[]): ReadonlySet<string> {
+  const all = new Set(names);
+  // The loop also visits what it adds.
+  for (const name of all) for (const other of Object.keys(project.services[name]?.depends_on ?? {})) all.add(other);
+  return all;
 }
 
-function skipGuess(project: Project, others: readonly View[]): Guesses {
+/**
+ * The kit's client takes the place of the application, which seldom starts without the rest of its world. A cluster may
+ * be formed by any service that is not plainly something else, whereas one node needs at most a job in its own image.
+ */
+function skipGuess(project: Project, { store, stores, others }: Choice, needed: readonly string[]): Guesses {
+  const { nodes, protocol } = store;
   const unsafe = unsafeSettings(project).map(({ pointer }) => basename(pointer));
   const reachesHost = ({ name, service }: View) =>
     unsafe.includes(name) || service.volumes?.some(({ source }) => source?.endsWith('.sock'));
+  const isSingle = containersOfAll(project, nodes).length <= 1;
+  const isOfStore = (view: View): boolean =>
+    nodes.some(({ image }) => image === view.image && view.service.build === undefined) ||
+    (protocol !== undefined &&
+      (view.isLabelled(protocol.recognition.servers) || protocol.recognition.isVoter?.(view) === true));
+  const isOtherStore = (view: View): boolean =>
+    stores.some((each) => each.nodes.includes(view)) && protocol?.recognition.isVoter?.(view) !== true;
+  const isWaitedFor = ({ name }: View) => others.some(({ service }) => name in (service.depends_on ?? {}));
+  const isPlainApplication = (view: View): boolean =>
+    isApplication(view) && !isOfStore(view) && Boolean(view.service.ports?.length) && !isWaitedFor(view);
+  const isNeedless = (view: View): boolean =>
+    isOtherStore(view) ||
+    view.isLabelled(/backup|dump|restore/) ||
+    (isSingle ? !isOfStore(view) : isPlainApplication(view));
+  const required = withDependencies(project, [...nodes.map(({ name }) => name), ...needed]);
   const skipped = others.filter(
-    (each) => reachesHost(each) || each.isLabelled(DASHBOARD) || isApplication(project, each),
+    (each) =>
+      !needed.includes(each.name) &&
+      (reachesHost(each) || each.isLabelled(DASHBOARD) || (!required.has(each.name) && isNeedless(each))),
   );
-  const reason = 'these look like applications or dashboards, or would reach the host';
+  const reason = 'the test does not need these, or they would reach the host';
   return skipped.length === 0 ? {} : { skip: [skipped.map(({ name }) => name), reason] };
 }
 
-function render(guesses: Guesses, remarks: readonly string[] = []): string {
+function linesOf(guesses: Guesses, indent: string): readonly string[] {
+  const style = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0, blockQuote: false } as const;
   const inFlow = (value: unknown) =>
-    stringify(value, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim();
-  const lines = Object.entries(guesses).map(([key, [value, reason]]) => `  ${key}: ${inFlow(value)} # ${reason}`);
-  return ['x-tabletproof:', ...lines, ...remarks.map((remark) => `  # ${remark}`), ''].join('\n');
+    typeof value === 'string' && value.includes('\n') ? JSON.stringify(value) : stringify(value, style).trim();
+  return Object.entries(guesses).map(([key, [value, reason]]) => `${indent}${key}: ${inFlow(value)} # ${reason}`);
+}
+
+const hasGap = (guesses: Guesses): boolean => Object.values(guesses).some(([value]) => value === '');
+
+function render(guesses: Guesses, backup: Guesses | undefined, remarks: readonly string[]): string {
+  const lines = backup === undefined ? [] : ['backup:', ...linesOf(backup, '  ')];
+  // The database can be tested before the user has filled in what could not be guessed.
+  const asComment = ['To try the backup too, fill this in, and remove the comment signs:', ...lines].map(
+    (line) => `  # ${line}`,
+  );
+  const ofBackup = backup !== undefined && hasGap(backup) ? asComment : lines.map((line) => `  ${line}`);
+  const comments = remarks.map((remark) => `  # ${remark}`);
+  return ['x-tabletproof:', ...linesOf(guesses, '  '), ...ofBackup, ...comments, ''].join('\n');
+}
+
+/** Names a store that is not tested, with the keys that would test it. */
+function remarkOn({ protocol, nodes }: SeenStore): string {
+  const names = nodes.map(({ name }) => name).join(', ');
+  const how = protocol ? `client: ${protocol.name}` : 'client: commands (with service, write and read)';
+  return `Another store is ${names} (${nodes[0]?.image}). To test it, write a second block with ${how} and nodes: [${names}].`;
 }
 
 const containersOfAll = (project: Project, services: readonly View[]): readonly string[] =>
   services.flatMap(({ name }) => containersOf(project, name));
 
-function blockFor(project: Project, protocol: Protocol, nodes: readonly View[], others: readonly View[]): string {
+/** In the file of an application, a proxy mostly stands before that, and not before its one database. */
+function entryFor(protocol: Protocol, { store: { nodes }, others }: Choice): string | undefined {
+  const leadsToNode = (proxy: View): boolean =>
+    nodes.some(
+      (node) =>
+        node.name in (proxy.service.depends_on ?? {}) ||
+        [...proxy.texts, ...Object.values(proxy.variables)].some((text) => namesHost(text ?? '', node)),
+    );
+  const isPlain = nodes.length > 1 || !others.some(isApplication);
+  return proxyAmong(isPlain ? others : others.filter((each) => each.isLabelled(PROXY) && leadsToNode(each)), protocol);
+}
+
+/** The keys for a store that has a client, and remarks on what may be missing. */
+function guessesFor(project: Project, protocol: Protocol, choice: Choice) {
+  const {
+    store: { nodes },
+    others,
+  } = choice;
   const { name: client, recognition, locators, leadership } = protocol;
   const own = recognition.guess?.(nodes, others) ?? {};
   const isLocated = locators !== undefined && locators.key in own;
   const hasElections = isLocated || own.failover !== undefined || own.leader?.[0] === 'any' || leadership === 'elected';
   const voters = hasElections ? others.filter((each) => recognition.isVoter?.(each)) : [];
   const containers = containersOfAll(project, nodes);
-  const proxy = proxyAmong(others, protocol);
+  const proxy = entryFor(protocol, choice);
   const lacksPassword = nodes.every((node) => loginFor({ client }, node).password === undefined);
   const { replicates } = recognition;
   const attaches = (each: View) => replicates === undefined || each.says(replicates) || followsBySettings(each);
   const lacksReplication = containers.length > 1 && !hasElections && ![...nodes, ...others].some(attaches);
-  return render(
-    {
-      client: [client, 'by the images and commands'],
-      nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
-      ...(isLocated ? {} : leaderGuess(protocol, nodes, own)),
-      ...own,
-      ...quorumGuess(protocol, nodes, containers.length, own),
-      ...(proxy !== undefined && { entry: [proxy, 'it looks like the proxy that the application uses'] }),
-      ...sidesGuess(containers, containersOfAll(project, voters)),
-      ...dataGuess(project, protocol, nodes),
-      ...skipGuess(project, others),
-      // The client's guesses come early, and also have the last word.
-      ...own,
-    },
-    [
-      lacksPassword && 'The nodes name no password. If the servers demand one, add user and password here.',
-      lacksReplication && 'No service starts the replication. List the commands that do under setup.',
-    ].flatMap((remark) => remark || []),
-  );
-}
-
-/** The most services that have one image, and each a volume. */
-function largestGroup(services: readonly View[]): readonly View[] {
-  const stateful = services.filter(({ service }) => service.volumes?.some(({ read_only }) => !read_only));
-  const groups = stateful.map(({ image }) => stateful.filter((each) => each.image === image));
-  return groups.toSorted((one, other) => other.length - one.length)[0] ?? [];
-}
-
-function withoutClient(group: readonly View[]): Proposal {
-  const names = group.map(({ name }) => name);
-  const image = group[0]?.image ? ` (${group[0].image})` : '';
-  return {
-    block: render({
-      client: ['commands', 'two commands of your own write and read'],
-      nodes: [names, 'the services that hold the data'],
-      service: ['', 'a further service that has your command-line client, and stays running'],
-      write: ['', 'stores $$ID, and ends with 0 only once that is acknowledged'],
-      read: ['', 'prints all ids, one a line'],
-    }),
-    doubt:
-      names.length > 1
-        ? `${names.join(', ')}${image} look like the cluster, but like none that the kit has a client for.`
-        : 'No service looks like a store that the kit has a client for.',
+  const guesses: Guesses = {
+    client: [client, 'by the images and commands'],
+    nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
+    ...(isLocated ? {} : leaderGuess(protocol, nodes, own)),
+    ...own,
+    ...(containers.length > 1 && quorumGuess(protocol, nodes, containers.length, own)),
+    ...(proxy !== undefined && { entry: [proxy, 'it looks like the proxy that the application uses'] }),
+    ...sidesGuess(containers, containersOfAll(project, voters)),
+    ...dataGuess(project, protocol, nodes),
+    // The client's guesses come early, and also have the last word.
+    ...own,
   };
+  const remarks = [
+    lacksPassword && 'The nodes name no password. If the servers demand one, add user and password here.',
+    lacksReplication && 'No service starts the replication. List the commands that do under setup.',
+  ];
+  return { guesses, remarks: remarks.flatMap((remark) => remark || []) };
 }
 
-/** Proposes no client where a single known store only stands beside a cluster of an unknown one. */
-export function proposalFor(project: Project): Proposal {
+function withoutClient(nodes: readonly View[]): ReturnType<typeof guessesFor> {
+  const guesses: Guesses = {
+    client: ['commands', 'two commands of your own write and read'],
+    nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
+    service: ['', 'a further service that has your command-line client, and stays running'],
+    write: ['', 'stores $$ID, and ends with 0 only once that is acknowledged'],
+    read: ['', 'prints all ids, one a line'],
+  };
+  return { guesses, remarks: [] };
+}
+
+function doubtAbout(nodes: readonly View[]): string {
+  const names = nodes.map(({ name }) => name).join(', ');
+  const image = nodes[0]?.image ? ` (${nodes[0].image})` : '';
+  return nodes.length > 1
+    ? `${names}${image} look like the cluster, but like none that the kit has a client for.`
+    : 'No service looks like a store that the kit has a client for.';
+}
+
+/** The services that the keys of a block name. */
+function servicesIn(guesses: Guesses, all: readonly View[]): readonly string[] {
+  const words = JSON.stringify(['entry', 'sentinels', 'sides', 'setup'].map((key) => guesses[key]?.[0])).split(
+    /[^\w.-]+/,
+  );
+  return all
+    .map(({ name }) => name)
+    .filter((name) => words.some((word) => [word, word.replace(/-\d+$/, '')].includes(name)));
+}
+
+/**
+ * Proposes the store on which the application depends most, and names the others.
+ * @param allProfiles the same project with the services of all profiles, among which the backup service may be.
+ */
+export function proposalFor(project: Project, allProfiles = project): Proposal {
   const all = Object.keys(project.services).map((name) => viewOf(project, name));
-  const found = new Map(all.map((view) => [view, protocolOf(view)]));
-  const nodesOf = (protocol: Protocol | undefined) => all.filter((view) => found.get(view) === protocol);
-  const countOf = (protocol: Protocol) => containersOfAll(project, nodesOf(protocol)).length;
-  const isKnown = (view: View) => protocols.some(({ recognition }) => view.isLabelled(recognition.servers));
-  const unknown = largestGroup(all.filter((view) => !isKnown(view) && !view.isLabelled(PROXY)));
-  // Services that are built in the file are mostly the application, and use the store.
-  const isCluster = containersOfAll(project, unknown).length > 1 && unknown.every(({ service }) => !service.build);
-  const single = isCluster ? undefined : protocols.find((each) => countOf(each) > 0);
-  const protocol = protocols.find((each) => countOf(each) > 1) ?? single;
-  if (protocol === undefined) return withoutClient(unknown);
-  const nodes = nodesOf(protocol);
+  const stores = storesIn(project, all);
+  const [store = { nodes: [] }, ...further] = stores;
+  const { protocol, nodes } = store;
   const others = all.filter((view) => !nodes.includes(view));
-  const voters = others.filter((each) => protocol.recognition.isVoter?.(each));
-  const switchover = switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) });
-  return { protocol, block: blockFor(project, protocol, nodes, others), switchover };
+  const choice = { store, stores, others };
+  const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice) : withoutClient(nodes);
+  const backup = backupProposalFor(allProfiles, store);
+  const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
+  const voters = others.filter((each) => protocol?.recognition.isVoter?.(each));
+  const apart = further.filter((each) => !each.nodes.some((node) => voters.includes(node)));
+  // Without a client, the user's own commands may need any service.
+  const skip = protocol ? skipGuess(project, choice, needed) : {};
+  const block = render({ ...guesses, ...skip }, backup.guesses, [
+    ...remarks,
+    ...backup.remarks,
+    ...apart.map(remarkOn),
+  ]);
+  if (protocol === undefined) return { block, doubt: doubtAbout(nodes) };
+  return {
+    protocol,
+    block,
+    switchover: switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) }),
+  };
 }

@@ -12,7 +12,7 @@ import { type Guarding, startGuard } from '../../../host/containers/guard.ts';
 import { durations } from '../../../host/durations.ts';
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
-import { checkProject, type Project } from './project.ts';
+import { checkProject, type Project, without } from './project.ts';
 import { rewordingsIn } from './rewordings.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
@@ -27,6 +27,8 @@ export interface ComposeFiles {
   /** The folder of the first, to which relative paths refer. */
   readonly folder: string;
   readonly project: Project;
+  /** The same with the services of all profiles, if the files have any. */
+  readonly allProfiles?: Project;
   /** What the user may not expect of how they were read. */
   readonly notes: readonly string[];
   /** The commands of the block in which Compose has emptied a variable. */
@@ -61,12 +63,12 @@ function notesOnUnset(unset: ReadonlySet<string>): readonly string[] {
   return names.length === 0 ? [] : [`These variables are not set, and count as empty: ${names.join(', ')}.`];
 }
 
-async function mergedByCompose(paths: readonly string[]): Promise<ComposeOutput> {
+async function mergedByCompose(paths: readonly string[], options: readonly string[]): Promise<ComposeOutput> {
   for (const path of paths) {
     const flaws = aliasFlaws(readTextFile(path));
     if (flaws.length > 0) throw dataErrorOf(path, flaws);
   }
-  const args = [...paths.flatMap((path) => ['--file', resolve(path)]), 'config', '--format', 'json'];
+  const args = [...paths.flatMap((path) => ['--file', resolve(path)]), ...options, 'config', '--format', 'json'];
   const signal = AbortSignal.timeout(durations.compose.readMs);
   guarding ??= startGuard();
   try {
@@ -94,8 +96,23 @@ export async function readComposeFiles(target: string): Promise<ComposeFiles> {
 
 /** The same for exactly these files. */
 export async function readMerged(paths: readonly string[]): Promise<ComposeFiles> {
+  const files = await readWith(paths, []);
+  if (!paths.some((path) => /^\s+profiles:/m.test(readTextFile(path)))) return files;
+  // A backup service is often under a profile, since only a scheduler starts it.
+  const { project: all } = await readWith(paths, ['--profile', '*']).catch(() => files);
+  const named: unknown = Object(Object(files.project['x-tabletproof']).backup).service;
+  const others = Object.keys(all.services).filter((name) => name !== named && !(name in files.project.services));
+  const isUnderProfile = typeof named === 'string' && !(named in files.project.services);
+  return {
+    ...files,
+    allProfiles: all,
+    ...(isUnderProfile && { project: { ...all, services: without(all.services, others) } }),
+  };
+}
+
+async function readWith(paths: readonly string[], options: readonly string[]): Promise<ComposeFiles> {
   const [first = ''] = paths;
-  const { output, warnings } = await mergedByCompose(paths);
+  const { output, warnings } = await mergedByCompose(paths, options);
   // Compose doubles each dollar sign, so that its output can be read again.
   const checked = checkProject(jsonIn(output.replaceAll('$$', '$')));
   if ('flaws' in checked) {

@@ -9,12 +9,12 @@ import type { Flaw } from '../../../../model/util/flaw.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Project } from './project.ts';
 
-const COMMAND_KEY = /\/(run|until|write|read|backup|restore)(\/\d+)?$/;
+const COMMAND_KEY = /\/(run|until|write|read|backup|restore|list|setup|unlock)(\/\d+)?$/;
 const TEXT_KEY = /\/(user|\w*password|(run|until)\/\d+)$/i;
 /** A doubled dollar sign matches too, so that its second half begins no variable. One with a default does not match. */
 const VARIABLE = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
-/** The kit sets these for the client `commands`. */
-const OWN_VARIABLES = ['ID', 'VALUE'];
+/** The kit sets these for the client `commands`, and for the restore of a backup. */
+const OWN_VARIABLES = ['ID', 'VALUE', 'SNAPSHOT'];
 
 /** What Compose has changed in the commands of a file. */
 export interface Rewordings {

@@ -56,6 +56,11 @@ export class View implements ServiceView {
     });
   }
 
+  /** The text of a script or of settings that its Dockerfile copies, by the name of the file. */
+  builtText(name: string): string | undefined {
+    return this.#files.get(name);
+  }
+
   get texts(): readonly string[] {
     const { healthcheck, post_start } = this.service;
     this.#texts ??= [

@@ -60,6 +60,8 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   start(node: string): Promise<unknown>;
   /** Which nodes are started again without an operator where the store is deployed. That is unknown when absent. */
   readonly restarts?: Restarts;
+  /** Set where the kit restores the backup of a compose file in the same run, which then says what a lost disk costs. */
+  readonly hasBackup?: boolean;
   /** The copy of this very node, however stale. Rejects if it cannot be read. */
   readNode?(node: string): Promise<readonly string[]>;
   /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */

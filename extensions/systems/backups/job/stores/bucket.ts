@@ -48,7 +48,10 @@ function plainContent({ header, headerNames, body }: S3Message) {
 }
 
 /** Starts the store that a job file names. It ends with the scope. */
-export async function startStore({ store, bucket = 'backups' }: JobFile, processes: Processes): Promise<BucketAccess> {
+export async function startStore(
+  { store, bucket = 'backups' }: Pick<JobFile, 'store' | 'bucket'>,
+  processes: Processes,
+): Promise<BucketAccess> {
   const seaweed = store === 'seaweed' && accessTo((await startSeaweed(processes, bucket)).endpoint);
   if (seaweed) return seaweed;
   const keys = { accessKey: 'tabletproof', secretKey: randomUUID() };

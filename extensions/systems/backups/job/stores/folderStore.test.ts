@@ -22,7 +22,7 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
   () => {
     test('has each change of the folder as a request, however it spells the path', async () => {
       const backup = `ln -s $BACKUP_DIR ~/way; echo a >$TMPDIR/t; mkdir -p ~/way/d d; cp $TMPDIR/t d/f; ln d/f g; : >g
-      mv d e; rm -f none; sync g; rm -r "$PWD/../store/e"; mktemp -p . tmp.AXXXXXXXX >/dev/null`;
+      mv d e; rm -f none; sync g; rm -r "$PWD/../store/e"; mktemp -p . tmp.AXXXXX >/dev/null`;
       const job = await opened(jobOf(keysWith(backup)));
       const requests: string[] = [];
       job.intercept?.(({ text, serve }) => serve('pass').then(() => requests.push(text) > 0));
@@ -68,7 +68,7 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       await job.renewSource?.(9);
       job.recordDisk?.();
       await job.backup?.();
-      expect(job.crashDisk?.(0).states).toBe(1);
+      expect((await job.crashDisk?.(0))?.states).toBe(1);
       expect(await job.unlock?.()).toBe('3\n');
     });
 

@@ -23,6 +23,8 @@ const kind = 'machine loss beyond the budget';
  */
 export function tellLostDisk(driver: Store, context: CheckContext, line: number): void {
   const how = { fault: MACHINE_LOSS, times: 0 };
+  // The check of the backup gives this row instead.
+  if (driver.hasBackup) return;
   if (driver.nodes.length === 1) {
     const lost = cell('everything', harms.everything, line);
     const stalled = cell('until a new node runs', UNBOUNDED, line);
@@ -35,9 +37,17 @@ export function tellLostDisk(driver: Store, context: CheckContext, line: number)
 }
 
 /** A budget for all faults is meant for those that leave the disk, so only one under the name of this fault counts. */
-export function beyondBudgetOfOneNode({ nodes, budget }: Store): readonly Violation[] {
+export function beyondBudgetOfOneNode(
+  { nodes, budget, hasBackup }: Store,
+  context: CheckContext,
+): readonly Violation[] {
   const own = budget?.[MACHINE_LOSS];
   if (nodes.length > 1 || typeof own !== 'object' || own.lostMs === undefined) return [];
+  if (hasBackup) {
+    const reason = 'what a lost disk costs depends on how often the backup runs, which the kit does not know';
+    context.cannotCheck(`${reason}; remove the budget for ${MACHINE_LOSS}`, property);
+    return [];
+  }
   const message = `the only node would take every write with it, and the budget for ${MACHINE_LOSS} is ${seconds(own.lostMs)}`;
   return [{ property, kind, message }];
 }

@@ -265,7 +265,7 @@ class Table {
       const lost = cell('unknown: the scenario ended before its fault', harms.unknown, now.line);
       context.incident(this.#scenario, costsOf({ lost, stalled: unknown, back: unknown }));
     }
-    if (this.#rounds.isPlanned) context.suspect(...beyondBudgetOfOneNode(driver));
+    if (this.#rounds.isPlanned) context.suspect(...beyondBudgetOfOneNode(driver, context));
     tellLostDisk(driver, context, now.line);
   }
 

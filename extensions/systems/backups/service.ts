@@ -1,0 +1,84 @@
+/**
+ * Defines the backup service of a compose file as a kind of system. It has the steps and checks of any backup job, but
+ * only the few scenarios that containers allow. Each restore there costs a start of the database.
+ */
+
+import type { FixedGoal } from '../scenarios/check.ts';
+import type { Kind } from '../scenarios/kind.ts';
+import { checks, nightsLost } from './checks/index.ts';
+import { lostDisk } from './checks/lostDisk.ts';
+import type { Backups } from './driver.ts';
+import { situations } from './goals.ts';
+import { backups } from './kind.ts';
+import { Retention } from './retention.ts';
+import { type BackupStep, BEGINNING, END, isOffered, MIDDLE } from './steps.ts';
+
+type Goal = FixedGoal<Backups, BackupStep>;
+
+/** The properties that are checked. Clean-up needs a moved clock, and neighbours need a watched store. */
+const PROMISES = ['SN-2', 'SN-25', 'SP-3', 'SN-1'];
+
+function goal(name: string, situation: string, step: BackupStep): Goal {
+  // Only a fault that interrupts the job is certain to be followed by a further run.
+  const isInterrupted = step.do === 'interrupt' && step.fault !== 'full-disk';
+  const properties = PROMISES.filter((id) => id !== 'SN-1' || isInterrupted);
+  return { properties, situation, scenarios: [{ name, steps: [step] }] };
+}
+
+/** Each name has the word "backup", by which `--scenario` tells it from the scenarios of the database. */
+function goalsOf(driver: Backups): readonly Goal[] {
+  const times = new Retention(driver).outageRuns;
+  const all: readonly Goal[] = [
+    {
+      ...goal('a backup is taken under load, and the disk is lost', situations.changing, {
+        do: 'breakSource',
+        fault: 'changing',
+      }),
+      tableRow: 0,
+    },
+    goal('the database is down during a backup', situations.unreachable, {
+      do: 'breakSource',
+      fault: 'unreachable',
+      times,
+    }),
+    goal('the database dies during a backup', situations.dying, { do: 'breakSource', fault: 'dying' }),
+    goal('the backup job is killed', situations.met('kill'), { do: 'interrupt', fault: 'kill', like: MIDDLE, at: 1 }),
+    goal("the backup's disk is full", situations.met('full-disk'), {
+      do: 'interrupt',
+      fault: 'full-disk',
+      like: BEGINNING,
+      at: 1,
+    }),
+    goal('the power fails after a backup', situations.met('power'), {
+      do: 'interrupt',
+      fault: 'power',
+      like: END,
+      at: 1,
+    }),
+  ];
+  return all.filter(({ scenarios }) => scenarios.every(({ steps }) => steps.every((step) => isOffered(step, driver))));
+}
+
+function notTried({ keepDays, without = {} }: Backups): readonly string[] {
+  return [
+    ...Object.entries(without).map(([name, why]) => `the fault "${name}" of the backup (${why})`),
+    ...(keepDays === undefined ? ['backups that are old enough to expire (add keepDays to backup)'] : []),
+    'a moved clock, and so the clean-up of old backups (containers share the clock of their machine)',
+    'faults at each file operation of the backup, overlapping runs, and varied data (they need a job file)',
+  ];
+}
+
+/** A backup job that runs in a container, beside its database. Fixtures give it the name of any backup job. */
+export const serviceBackups: Kind<Backups, BackupStep> = {
+  ...backups,
+  markers: ['list', 'service'],
+  checks: [
+    ...checks
+      .filter((check) => check !== nightsLost && check.properties.every(({ id }) => PROMISES.includes(id)))
+      .map(({ exemption: _, ...check }) => check),
+    { properties: [], checker: () => lostDisk },
+  ],
+  runs: 0,
+  goals: goalsOf,
+  notTried,
+};

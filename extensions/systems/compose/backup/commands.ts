@@ -1,0 +1,83 @@
+/** Runs the commands of a compose file's backup in the containers of its service. */
+
+import { text } from 'node:stream/consumers';
+import { lastLines } from '../../../host/processes/output.ts';
+import { JobError } from '../../backups/job/errors.ts';
+import { placeOf } from '../file/read.ts';
+import { withoutPasswords } from '../file/secrets.ts';
+import type { Stack } from '../stack.ts';
+import { type Layout, PROGRAMS } from './layout.ts';
+
+/** The keys of `backup` that are commands. */
+export type CommandName = 'run' | 'list' | 'restore' | 'setup' | 'unlock';
+
+/**
+ * A job that names its backups by the day would overwrite the last one at each of the kit's runs. So `date` tells a
+ * later day in each run. Seconds since 1970, and dates that are computed, stay real, since they are compared with the
+ * times of files. No backup thus looks older than it is.
+ */
+const DATE = `#!/bin/sh
+for word; do case $word in -d* | -ud* | -r* | -f* | -s* | --date* | --ref* | --file* | --set* | *%s*) exec "$real" "$@" ;; esac; done
+exec "$real" -d "@$(($("$real" +%s) + seconds))" "$@"`;
+
+const WITH_DATE = `printf '#!/bin/sh\\nreal=%s seconds=%s\\n%s\\n' "$(command -v date)" "$KIT_SECONDS" "$KIT_DATE" >${PROGRAMS}/date
+  chmod +x ${PROGRAMS}/date
+  PATH=${PROGRAMS}:$PATH`;
+
+/** `run` is the user's job, and runs as it is. The other commands serve only the test, and must not hide an error in a pipe. */
+const STRICTLY = `if command -v bash >/dev/null; then exec bash -o pipefail -c "$KIT_COMMAND"; fi
+  if (set -o pipefail) 2>/dev/null; then exec sh -o pipefail -c "$KIT_COMMAND"; fi
+  exec sh -c "$KIT_COMMAND"`;
+
+const scripts: Readonly<Record<CommandName, string>> = {
+  run: `${WITH_DATE}\nexec sh -c "$KIT_COMMAND" 2>&1`,
+  // A pattern or a `grep` that matches nothing is no error of a listing.
+  list: 'exec sh -c "$KIT_COMMAND"',
+  restore: `exec 2>&1\n${STRICTLY}`,
+  setup: `exec 2>&1\n${STRICTLY}`,
+  unlock: `exec 2>&1\n${STRICTLY}`,
+};
+
+const DAY_SECONDS = 86_400;
+
+/** How a command has ended. */
+export interface Ended {
+  readonly output: string;
+  /** A sentence with its exit code and its last words; absent if it has succeeded. */
+  readonly failure?: string;
+}
+
+/** The last words of a command, as the end of a sentence. */
+export const lastWordsOf = (output: string): string => withoutPasswords(lastLines(output));
+
+/** The commands of one copy. */
+export class BackupCommands {
+  /** How many days `date` is ahead. */
+  day = 0;
+
+  constructor(
+    private readonly stack: Stack,
+    private readonly layout: Layout,
+  ) {}
+
+  /** Runs a command to its end. One that the block lacks does nothing. */
+  async attempt(name: CommandName, variables: Readonly<Record<string, string>> = {}): Promise<Ended> {
+    const { backup, restorer } = this.layout;
+    const command = backup[name];
+    if (command === undefined) return { output: '' };
+    const running = this.stack.launch(name === 'restore' ? restorer : backup.service, scripts[name], {
+      ...variables,
+      KIT_COMMAND: command,
+      ...(name === 'run' && { KIT_DATE: DATE, KIT_SECONDS: `${this.day * DAY_SECONDS}` }),
+    });
+    running.input.end();
+    const [output, failure] = await Promise.all([text(running.output), running.ended]);
+    if (failure === undefined) return { output };
+    return { output, failure: `${name} ${failure}${name === 'list' ? '' : lastWordsOf(output)}` };
+  }
+
+  /** The error for a command that does not do what the block promises. */
+  mistake(what: string): JobError {
+    return new JobError(`${what} (see backup in ${placeOf(this.layout.cluster.files, '/x-tabletproof/backup')})`);
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * Turns the backup service of a compose file into a driver of a backup job. Each time the driver is opened, it starts a
+ * new, confined copy of the file.
+ */
+
+import { TargetError } from '../../../../adapters/adapter.ts';
+import { messageOf } from '../../../../fixtures/errors.ts';
+import { durations } from '../../../host/durations.ts';
+import { Scope } from '../../../host/processes/scope.ts';
+import type { Backups } from '../../backups/driver.ts';
+import { serviceBackups } from '../../backups/service.ts';
+import type { OpenSystem } from '../../scenarios/driver.ts';
+import { propertiesOf } from '../../scenarios/kind.ts';
+import { openClient } from '../clients.ts';
+import { fixedNetworks } from '../copy/rewrite.ts';
+import { backupFaults } from '../file/backup.ts';
+import { designOf } from '../roles.ts';
+import { type Blueprint, Stack } from '../stack.ts';
+import { runSetup } from '../startup.ts';
+import { KitBucket } from './bucket.ts';
+import { BackupCommands } from './commands.ts';
+import { Database } from './database.ts';
+import type { Layout } from './layout.ts';
+import { Listings } from './listings.ts';
+import { Nights } from './nights.ts';
+import type { Parts } from './parts.ts';
+import { Sample } from './sample.ts';
+import { Volumes } from './volumes.ts';
+
+const USUAL_COPIES = 3;
+
+/** The faults that the engine, the store or the block leave out, with the reasons. */
+function faultsLeftOut({ obstacles }: Blueprint, layout: Layout): Readonly<Record<string, string>> {
+  const { backup, cluster, readsFiles, usesKitBucket, bucketServices } = layout;
+  const noHold = readsFiles ? obstacles.loopDevices : obstacles.firewall;
+  const hasBucket = usesKitBucket || bucketServices.length > 0;
+  const declared = Object.entries({ ...cluster.block.notPromised, ...backup.notPromised });
+  return {
+    ...(noHold && { dying: noHold, kill: noHold }),
+    ...(obstacles.loopDevices && { 'full-disk': obstacles.loopDevices, power: obstacles.loopDevices }),
+    ...(hasBucket && { power: 'the backups go to a bucket' }),
+    ...Object.fromEntries(declared.filter(([name]) => backupFaults.some((fault) => fault === name))),
+  };
+}
+
+function notesOn({ backup, node, isOffline, usesKitBucket }: Layout): readonly string[] {
+  const how = isOffline ? `onto the empty disk of ${node}, which was started afterwards` : `into a new, empty ${node}`;
+  return [
+    `The backups of ${backup.service} were restored ${how} (see offline under backup). Nothing but that database was compared.`,
+    usesKitBucket
+      ? "The kit's own bucket stood in for the one that the variables name."
+      : 'The backups were taken to outlive the disk of the database. On the same machine, they may not.',
+  ];
+}
+
+/** The members of the driver that the block declares. */
+function declarationsOf(blueprint: Blueprint, layout: Layout) {
+  const { backup, cluster } = layout;
+  const { keep = 1, keepDays, notPromised = {} } = backup;
+  const ids = propertiesOf(serviceBackups).map(({ id }) => id);
+  return {
+    service: backup.service,
+    isFromFile: true,
+    storesFiles: true,
+    overlaps: false,
+    keep: keep === 'all' ? 1 : keep,
+    ...(keep === 'all' ? { keepsAll: true } : keepDays && { keepDays }),
+    jobs: cluster.block.jobs ?? (fixedNetworks(cluster).length > 0 ? 1 : USUAL_COPIES),
+    settleMs: Math.max(cluster.block.settleMs ?? 0, durations.composeBackup.settleMs),
+    faults: backupFaults,
+    without: faultsLeftOut(blueprint, layout),
+    notPromised: Object.fromEntries(Object.entries(notPromised).filter(([name]) => ids.includes(name))),
+    notes: notesOn(layout),
+  };
+}
+
+async function startParts(blueprint: Blueprint, layout: Layout, settleMs: number): Promise<Parts> {
+  Scope.host()?.leave('containers');
+  const bucket = layout.usesKitBucket ? await KitBucket.start() : undefined;
+  const stack = new Stack(blueprint);
+  Scope.adopt(stack);
+  await stack.start(bucket?.amend);
+  await bucket?.serve(stack);
+  const { client: scout } = await openClient(stack, {});
+  await runSetup(stack, scout, layout.cluster.setup);
+  const { roles } = await designOf(stack, scout);
+  await scout.close();
+  const volumes = new Volumes(stack, layout);
+  await volumes.addScripts();
+  const database = new Database(stack, layout, roles, volumes, settleMs);
+  await database.keepEmptyState();
+  return {
+    layout,
+    stack,
+    commands: new BackupCommands(stack, layout),
+    database,
+    sample: new Sample(),
+    volumes,
+    bucket,
+  };
+}
+
+async function openCopy(blueprint: Blueprint, layout: Layout, isFirst: boolean): Promise<Backups> {
+  const declarations = declarationsOf(blueprint, layout);
+  const parts = await startParts(blueprint, layout, declarations.settleMs);
+  const { commands, database, stack } = parts;
+  const operations = await database.live();
+  if (isFirst) {
+    await operations.write('tabletproof-first');
+    await database.expectLosable();
+    await database.live();
+  }
+  const { failure } = await commands.attempt('setup');
+  if (failure !== undefined) throw commands.mistake(failure);
+  const listings = new Listings(parts);
+  const nights = new Nights(parts, listings);
+  async function unlock(): Promise<void> {
+    await database.live();
+    await commands.attempt('unlock');
+  }
+  return {
+    ...declarations,
+    ...(operations.serverVersion !== undefined && { serverVersion: operations.serverVersion }),
+    ...(layout.backup.unlock !== undefined && { unlock }),
+    renewSource: nights.renewSource,
+    backup: nights.backup,
+    list: listings.list,
+    intercept: nights.intercept,
+    killRun: nights.killRun,
+    crashDisk: nights.crashDisk,
+    hasSourceFaultStruck: () => nights.hasFaultStruck,
+    deny: (request, on) => nights.fill(request === 'put' && on),
+    // A full disk does not count the writes that it refuses.
+    denied: () => 0,
+    close: () => database.disconnect().then(() => stack.close()),
+  };
+}
+
+/** Opens the backup job of a compose file. The blueprint is that of the layout's cluster. */
+export function backupService(blueprint: Blueprint, layout: Layout): OpenSystem<Backups> {
+  let copies = 0;
+  return () => {
+    copies += 1;
+    return openCopy(blueprint, layout, copies === 1).catch((error: unknown) =>
+      Promise.reject(new TargetError('unable', messageOf(error))),
+    );
+  };
+}

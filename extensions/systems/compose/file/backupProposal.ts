@@ -1,0 +1,196 @@
+/** Recognises the service that backs a database up, and guesses the key `backup` of the block from its scripts and settings. */
+
+import { basename } from 'node:path';
+import type { Guesses } from '../../clients/recognition.ts';
+import { bucketServicesOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
+import { mountedText } from './mounted.ts';
+import type { Project } from './project.ts';
+import { type BackupSite, restoringFor, withPgBackRest } from './restoreProposal.ts';
+import { withoutPasswords } from './secrets.ts';
+import { DASHBOARD, protocolOf } from './servers.ts';
+import { isApplication, type SeenStore } from './stores.ts';
+import { type View, viewOf } from './view.ts';
+
+const BACKUP_LABEL = /backup|bkup|dump|restic|borg|backrest|wal-?g|barman|kopia|duplicity/;
+const SAVES =
+  /\b(pg_dump(all)?|pg_basebackup|mysqldump|mariadb-dump|mongodump|pgbackrest\b.*\bbackup|backup-push|restic backup|borg create)\b/;
+const ARCHIVES = /\btar\s+(-?\w*c|--create)/;
+const SCHEDULES = /\b(while\s+(true|sleep)|while(?=\s+(:|\[ 1 \]))|crond|cron -f|crontab|supercronic|go-cron)\b/;
+/** A script with a loop of its own may test a variable that lets it end after one backup. */
+const ONCE = /\$\{?(\w*ONCE)\b[^\n=]*==? *"?(\w+)/;
+
+/** How the published images make one backup, and the ending of its name. */
+const publishedImages: readonly (readonly [image: RegExp, run: string, ending: string])[] = [
+  [/postgres-backup-local/, '/backup.sh', '.sql.gz'],
+  [/docker-volume-backup/, 'backup', '.tar.gz'],
+  [/mysql-cron-backup/, '/backup.sh', '.sql.gz'],
+  [/postgres-backup-s3|mysql-backup-s3/, 'sh backup.sh', '.dump'],
+];
+
+/** What `init compose` says of a file's backup. */
+export interface BackupProposal {
+  /** The keys under `backup`; absent if none can be proposed. */
+  readonly guesses?: Guesses;
+  /** The services that those need. */
+  readonly services: readonly string[];
+  readonly remarks: readonly string[];
+}
+
+function isBackupService(view: View): boolean {
+  if (protocolOf(view) !== undefined || view.isLabelled(DASHBOARD) || /restore|verify/.test(view.name)) return false;
+  // An application may mount its whole repository, with a script for backups that it never runs.
+  const texts = isApplication(view) ? [view.command, ...view.scripts] : view.texts;
+  return (
+    view.isLabelled(BACKUP_LABEL) ||
+    (!view.isLabelled(/init|setup|migrat|seed/) && texts.some((text) => SAVES.test(text)))
+  );
+}
+
+function saves(job: View, node: View): boolean {
+  const sources = node.service.volumes?.map(({ source }) => source) ?? [];
+  const texts = [...Object.values(job.variables), ...job.texts];
+  return (
+    node.name in (job.service.depends_on ?? {}) ||
+    job.service.volumes?.some(({ source }) => source !== undefined && sources.includes(source)) ||
+    texts.some((text) => namesHost(text ?? '', node))
+  );
+}
+
+/** The scripts that a service mounts or is built with, by their paths in its container. */
+function scriptsOf(project: Project, job: View): ReadonlyMap<string, string> {
+  const copied = job.texts.flatMap((text) =>
+    [...text.matchAll(/^COPY[ \t]+(.+)[ \t](\/\S*)[ \t]*$/gm)].flatMap(([, sources = '', to = '']) =>
+      sources
+        .trim()
+        .split(/\s+/)
+        .map((from) => ({ name: basename(from), path: to.endsWith('/') ? `${to}${basename(from)}` : to })),
+    ),
+  );
+  const named = job.texts.flatMap((text) => text.match(/\/[\w./-]+/g) ?? []);
+  const mounted = (job.service.volumes ?? []).flatMap(({ target }) => [target, `${target}/backup.sh`]);
+  const paths = [...new Set([...named, ...mounted, ...copied.map(({ path }) => path)])];
+  return new Map(
+    paths.flatMap((path) => {
+      const name = copied.find((each) => each.path === path)?.name;
+      const text = mountedText(project, job.service, path) ?? (name && job.builtText(name));
+      return text && (text.startsWith('#!') || path.endsWith('.sh')) ? [[path, text] as const] : [];
+    }),
+  );
+}
+
+/** What the loop of an inline script repeats, after what comes before the loop, and without the waits. */
+function withoutLoop(script: string): string | undefined {
+  const [, before = '', body] = /^([\s\S]*?)\bwhile\b[^\n]*?[;\n]\s*do\b([\s\S]*)\bdone\b/.exec(script) ?? [];
+  if (body === undefined) return SCHEDULES.test(script) ? undefined : script;
+  const settings = before.split(/\n|;|&&/).filter((line) => /^\s*(set -|(export )?\w+=\S+\s*$|mkdir )/.test(line));
+  const once = body.replace(/(&&\s*)?\bsleep\s+("[^"]*"|\$\(\(.*?\)\)|[^\s;]+)( *& *wait( \S+)?)?\s*;?/g, '').trim();
+  return [...settings.map((line) => line.trim()), once].join('\n');
+}
+
+/** The command that makes one backup, and the text of the script that does the work. */
+function runOf(project: Project, job: View): { readonly run: string; readonly script: string } {
+  const isJob = (text: string): boolean => SAVES.test(text) || ARCHIVES.test(text);
+  const scripts = [...scriptsOf(project, job)].filter(
+    ([path, text]) => isJob(text) && !/restore|verify/.test(basename(path)),
+  );
+  for (const [path, text] of scripts) {
+    const run = `${/^#!.*bash/.test(text) ? 'bash' : 'sh'} ${path}`;
+    if (!SCHEDULES.test(text.replace(/^\s*#.*/gm, ''))) return { run, script: text };
+    const [, variable, value] = ONCE.exec(text) ?? [];
+    if (variable !== undefined) return { run: `${variable}=${value} ${run}`, script: text };
+  }
+  const { entrypoint, command } = job.service;
+  const words = [...(entrypoint ?? []), ...(command ?? [])];
+  const shell = words.findIndex((word) => /^-\w*c$/.test(word));
+  const inline = withoutLoop(shell < 0 ? words.join(' ') : (words[shell + 1] ?? '')) ?? '';
+  const script = [inline, ...scripts.map(([, each]) => each)].join('\n');
+  if (!isJob(inline)) return { run: '', script };
+  const needsBash = /bash$/.test(words[0] ?? '');
+  return { run: needsBash ? `bash <<'END'\n{\n${inline}\n}\nEND` : inline, script };
+}
+
+/** The days after which a backup expires, as far as a variable or the script says. */
+function keepDaysOf(job: View, script: string): number | undefined {
+  const [, ofVariable] =
+    Object.entries(job.variables).find(([name]) => /(KEEP|RETENTION|RETAIN)\w*_DAYS$|DAYS_TO_KEEP/.test(name)) ?? [];
+  const [, ofScript] = /-mtime\s+"?\+(\d+)/.exec(script) ?? /(?:KEEP|RETENTION)_DAYS(?:=|:-)"?(\d+)/.exec(script) ?? [];
+  const days = Number(ofVariable ?? ofScript);
+  return Number.isInteger(days) && days >= 1 && days <= 800 ? days : undefined;
+}
+
+/** A command as a compose file must have it. Compose has put the values of variables in, and so perhaps a password. */
+function forCompose(command: string, job: View): string {
+  const secrets = Object.entries(job.variables).filter(
+    ([name, value]) => /PASS|SECRET/.test(name) && value && withoutPasswords(value) !== value,
+  );
+  const named = secrets.reduce((text, [name, value]) => text.replaceAll(value ?? '', () => `\${${name}}`), command);
+  return withoutPasswords(named).replaceAll('$', '$$$$');
+}
+
+function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>): Guesses {
+  const { project, job } = site;
+  const [, published, ending] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
+  const { run, script } = published ? { run: published, script: '' } : runOf(project, job);
+  const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
+  const keepDays = keepDaysOf(job, script);
+  const guess = (command: string, meaning: string) =>
+    [command.replaceAll('$', '$$$$'), command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
+  return {
+    service: [job.name, 'the commands run in its image, and its own schedule does not'],
+    run: [forCompose(run, job), guess(run, 'makes one backup')[1]],
+    list: guess(list, 'prints the id of each backup'),
+    restore: guess(restore, 'restores the backup $$SNAPSHOT after the disk was lost'),
+    keep: [1, 'so many of the newest backups must always restore'],
+    ...(keepDays !== undefined && { keepDays: [keepDays, 'older backups expire'] }),
+  };
+}
+
+/** pgBackRest mostly runs in the container of the database, which names it as its `archive_command`. */
+function inNode(node: View): Guesses | undefined {
+  const stanza = node.texts
+    .map((text) => /pgbackrest .*?--stanza[= ]([\w-]+).* archive-push/.exec(text)?.[1])
+    .find(Boolean);
+  if (stanza === undefined) return undefined;
+  const program = `gosu postgres pgbackrest --stanza=${stanza}`;
+  const { list, restore } = withPgBackRest(program);
+  return {
+    service: [node.name, 'the database archives its log by pgBackRest'],
+    setup: [`${program} stanza-create`, 'it runs once'],
+    run: [`${program} backup`, 'it makes one backup; give it the options that your schedule does'],
+    list: [list, 'it prints the id of each backup'],
+    restore: [restore.replaceAll('$', '$$$$'), 'it restores the backup $$SNAPSHOT after the disk was lost'],
+    keep: [1, 'so many of the newest backups must always restore'],
+  };
+}
+
+/** Why the backup of a service cannot be tried as it is. */
+function obstacleTo(project: Project, job: View): string | undefined {
+  const remote = remoteOf(project, job);
+  if (remote !== undefined) return `it goes to the remote in ${remote}. ${FOR_A_REMOTE}`;
+  const hasSocket = job.service.volumes?.some(({ source }) => source?.endsWith('docker.sock'));
+  return hasSocket ? "it has Docker's socket. Remove that for the test" : undefined;
+}
+
+/** The backup of a store, and remarks on the backup services that are not tried. */
+export function backupProposalFor(project: Project, { protocol, nodes }: SeenStore): BackupProposal {
+  const candidates = Object.keys(project.services)
+    .map((name) => viewOf(project, name))
+    .filter((view) => isBackupService(view) && !nodes.some(({ name }) => name === view.name));
+  const [node, second] = nodes;
+  const job = node && !second ? candidates.find((each) => saves(each, node)) : undefined;
+  const obstacle = job && obstacleTo(project, job);
+  const why = second ? 'only the backup of a single node is tried' : 'it does not seem to save this store';
+  const remarks = candidates.flatMap((each) => {
+    if (each === job)
+      return obstacle ? `The backup by ${each.name} is not tried, since ${obstacle}, and run init again.` : [];
+    return `${each.name} looks like a backup service, but ${job ? `only ${job.name} is tried` : why}.`;
+  });
+  const own = node && !second && !job ? inNode(node) : undefined;
+  if (own !== undefined) return { guesses: own, services: [], remarks };
+  if (node === undefined || job === undefined || obstacle !== undefined) return { services: [], remarks };
+  return {
+    guesses: guessesFor({ project, job, node, protocol }),
+    services: [job.name, ...bucketServicesOf(project, job)],
+    remarks,
+  };
+}

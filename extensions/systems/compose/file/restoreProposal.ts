@@ -1,0 +1,151 @@
+/** Guesses the commands that list and restore the usual dumps of PostgreSQL, MySQL and MongoDB, and archives of a volume. */
+
+import { shellWord } from '../../../../reports/shellWord.ts';
+import type { Protocol } from '../../clients/protocol.ts';
+import { loginFor } from './conventions.ts';
+import type { Mount, Project } from './project.ts';
+import type { View } from './view.ts';
+
+/** A backup service beside the node that it saves. */
+export interface BackupSite {
+  readonly project: Project;
+  readonly job: View;
+  readonly node: View;
+  readonly protocol: Protocol | undefined;
+  /** The text of the script that makes a backup. */
+  readonly script: string;
+  /** That of the backups' names, where the image is known. */
+  readonly ending: string | undefined;
+}
+
+const ENDING =
+  /\.(?:sql|dump|pgdump|archive|tar)\.(?:gz|zst|xz|bz2|age|gpg|enc)\b|\.(?:sql|dump|pgdump|backup|archive|tgz|tar|gz)\b(?![\w.]*\/)/g;
+const unpackers: Readonly<Record<string, string>> = {
+  gz: 'gunzip -c',
+  tgz: 'gunzip -c',
+  zst: 'zstd -dc',
+  xz: 'xz -dc',
+  bz2: 'bzip2 -dc',
+};
+
+/** The longest ending wins, since a script may compress its dump in a second step. */
+function endingIn(script: string): string {
+  const [longest = ''] = (script.replace(/^\s*#.*/gm, '').match(ENDING) ?? []).toSorted(
+    (one, other) => other.length - one.length,
+  );
+  const isCompressedLater =
+    !/\.(t?gz|zst|xz|bz2)$/.test(longest) && /(^|[;&]\s*)\s*gzip\s+(-\w+\s+)*["$/]/m.test(script);
+  return isCompressedLater ? `${longest}.gz` : longest;
+}
+
+/** The mount of the backup service that has the node's data. */
+function sharedMount({ job, node }: BackupSite): Mount | undefined {
+  const sources = node.service.volumes?.flatMap(({ source, read_only, target }) =>
+    read_only || /backup/.test(target) ? [] : (source ?? []),
+  );
+  return job.service.volumes?.find(({ source = '' }) => sources?.includes(source));
+}
+
+function folderOf(site: BackupSite): string | undefined {
+  const mounts = (site.job.service.volumes ?? []).filter(
+    (mount) => !mount.read_only && mount !== sharedMount(site) && !/\.\w+$|log/.test(mount.target),
+  );
+  return (
+    mounts.find(({ source, target }) => /backup|dump|archive/i.test(`${source?.split('/').at(-1)} ${target}`)) ??
+    mounts[0]
+  )?.target;
+}
+
+/** How a shell of the backup service gets the password. It is never written into the block. */
+function passwordIn(job: View, password: string | undefined): string | undefined {
+  const names = Object.keys(job.variables).filter((name) => /PASS|PWD/.test(name));
+  const plain = names.find((name) => job.variables[name] === password);
+  const ofFile = names.find((name) => name.endsWith('_FILE') && job.setting([name.slice(0, -5)])?.value === password);
+  return plain ? `"$${plain}"` : ofFile && `"$(cat "$${ofFile}")"`;
+}
+
+function urlIn({ variables }: View, scheme: RegExp): string | undefined {
+  const name = Object.keys(variables).find((each) => scheme.test(variables[each] ?? ''));
+  return name && `"$${name}"`;
+}
+
+function loginOf({ job, node, protocol }: BackupSite) {
+  const { user, password, database } = loginFor({ client: protocol?.name ?? 'commands' }, node);
+  return { user, database, password: passwordIn(job, password) };
+}
+
+function intoPostgres(site: BackupSite, unpack: string, ending: string): string {
+  const { user = 'postgres', password, database = 'postgres' } = loginOf(site);
+  const text = `${site.script} ${site.job.setting(['POSTGRES_EXTRA_OPTS'])?.value ?? ''}`;
+  const isWhole =
+    /\bpg_dumpall\b(?!.*(--globals|--roles| -g))/.test(text) || site.job.variables.POSTGRES_CLUSTER === 'TRUE';
+  const isCustom = /-F\s*[ct]\b|--format[= ]"?[ct]/.test(text) || (site.script === '' && ending === '.dump');
+  const url = password === undefined ? urlIn(site.job, /^postgres(ql)?:\/\//) : undefined;
+  const place = url
+    ? `-d ${url}`
+    : `-h ${site.node.name} -U ${shellWord(user)} -d ${shellWord(isWhole ? 'postgres' : database)}`;
+  const variable = password === undefined || password === '"$PGPASSWORD"' ? '' : `PGPASSWORD=${password} `;
+  return `${unpack} | ${variable}${isCustom ? 'pg_restore --clean --if-exists' : 'psql -q'} ${place}`;
+}
+
+function intoMysql(site: BackupSite, unpack: string): string {
+  const { node, job, script } = site;
+  const { user = 'root', password, database = '' } = loginOf(site);
+  const ownUser = node.setting(['MARIADB_USER', 'MYSQL_USER'])?.value;
+  const ownPassword = passwordIn(job, node.setting(['MARIADB_PASSWORD', 'MYSQL_PASSWORD'])?.value);
+  const account =
+    password === undefined && ownUser && ownPassword ? { user: ownUser, password: ownPassword } : { user, password };
+  const program = /mariadb-dump/.test(script) || /mariadb/.test(job.image) ? 'mariadb' : 'mysql';
+  const variable = account.password === undefined ? '' : `MYSQL_PWD=${account.password} `;
+  return `${unpack} | ${variable}${program} -h ${node.name} -u ${shellWord(account.user)} ${database && shellWord(database)}`.trim();
+}
+
+function intoMongodb(site: BackupSite, ending: string): string {
+  const { user, password } = loginOf(site);
+  const url = urlIn(site.job, /^mongodb:\/\//);
+  const account = user && password ? ` -u ${shellWord(user)} -p ${password} --authenticationDatabase admin` : '';
+  const restore = `mongorestore ${url ? `--uri ${url}` : `--host ${site.node.name}${account}`}${/--gzip/.test(site.script) ? ' --gzip' : ''}`;
+  if (/--archive/.test(site.script))
+    return /--gzip/.test(site.script) || !ending.endsWith('.gz')
+      ? `${restore} --archive="$SNAPSHOT"`
+      : `gunzip -c "$SNAPSHOT" | ${restore} --archive`;
+  if (!/\.(tar|tgz)/.test(ending)) return `${restore} "$SNAPSHOT"`;
+  const dump = `"$(dirname "$(find "$dump" -name '*.bson*' | head -n 1)")${url ? '' : '/..'}"`;
+  return `dump=$(mktemp -d) && tar -xf "$SNAPSHOT" -C "$dump" && ${restore} ${dump}`;
+}
+
+/** An archive has the paths of the mount below the folder in which tar was started. */
+function ontoVolume({ script }: BackupSite, { target }: Mount): string {
+  const [, folder = '/'] = /\btar\b[^\n|;&]*?(?:-C\s*|--directory[= ])"?(\/[\w./-]*)/.exec(script) ?? [];
+  const isInside = new RegExp(String.raw`\bcd\s+"?${target.replace(/\W/g, '\\$&')}\b`).test(script);
+  return `tar -xf "$SNAPSHOT" -C ${shellWord(isInside ? target : folder)}`;
+}
+
+/** @param program pgBackRest with its stanza. */
+export function withPgBackRest(program: string) {
+  return {
+    list: `${program} info | sed -n 's/^ *[a-z]* backup: //p'`,
+    restore: `${program} --set="$SNAPSHOT" restore`,
+  };
+}
+
+/** The commands for a shell. One that cannot be guessed is empty. */
+export function restoringFor(site: BackupSite): { readonly list: string; readonly restore: string } {
+  const { script, protocol } = site;
+  const stanza = site.job.setting(['PGBACKREST_STANZA'])?.value ?? /--stanza[= ]"?([\w-]+)/.exec(script)?.[1] ?? 'main';
+  if (/\bpgbackrest\b/.test(script)) return withPgBackRest(`pgbackrest --stanza=${stanza}`);
+  const ending = site.ending ?? endingIn(script);
+  const folder = folderOf(site);
+  const isFolderDump = /\bmongodump\b/.test(script) && ending === '';
+  const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f -name '*${ending}'`;
+  const list = folder === undefined ? '' : `find ${shellWord(folder)} ${pattern} ! -name '.*'`;
+  const unpack = `${unpackers[ending.split('.').at(-1) ?? ''] ?? 'cat'} "$SNAPSHOT"`;
+  const shared = sharedMount(site);
+  const isDump = /dump\b|dumpall\b/.test(script) || (script === '' && !ending.includes('.tar'));
+  if (/\b(age|gpg|openssl enc|restic|borg)\s+-?-?\w/.test(script)) return { list, restore: '' };
+  if (!isDump) return { list, restore: shared && /tar|tgz/.test(ending) ? ontoVolume(site, shared) : '' };
+  if (protocol?.name === 'mongodb') return { list, restore: intoMongodb(site, ending) };
+  if (script + ending === '' || /tar|tgz/.test(ending)) return { list, restore: '' };
+  if (protocol?.name === 'mysql') return { list, restore: intoMysql(site, unpack) };
+  return { list, restore: protocol?.name === 'postgres' ? intoPostgres(site, unpack, ending) : '' };
+}

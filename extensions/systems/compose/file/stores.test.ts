@@ -1,0 +1,139 @@
+// What `init compose` proposes for the file of an application: its database, and the backup of that.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { projectOf } from '../testing/projects.ts';
+import type { Mount, Service } from './project.ts';
+import { proposalFor } from './proposal.ts';
+import { noteSecretsOf } from './secrets.ts';
+
+type Services = Record<string, Service>;
+
+const volume = (source: string, target = '/data'): Mount => ({ type: 'volume', source, target });
+const using = (...names: string[]) => ({ depends_on: Object.fromEntries(names.map((name) => [name, {}])) });
+
+function textFor(services: Services): string {
+  const project = projectOf(services);
+  noteSecretsOf(project);
+  return proposalFor(project).block;
+}
+
+const blockFor = (services: Services) => parse(textFor(services))['x-tabletproof'];
+
+const db: Service = {
+  image: 'postgres:18',
+  environment: { POSTGRES_USER: 'shop', POSTGRES_DB: 'orders', POSTGRES_PASSWORD: 'hunter22' },
+  volumes: [volume('db', '/var/lib/postgresql')],
+};
+const web: Service = { image: 'shop', volumes: [volume('files', '/srv')], ...using('db') };
+const peer = (source: string, image = 'ledger'): Service => ({ image, volumes: [volume(source)] });
+
+test.each<[string, Services, object]>([
+  ['web and worker', { web, worker: web, db }, { client: 'postgres', nodes: ['db'], skip: ['web', 'worker'] }],
+  [
+    'two caches',
+    { web, db, jobs: { image: 'redis' }, pages: { image: 'redis' } },
+    { client: 'postgres', nodes: ['db'], skip: ['web', 'jobs', 'pages'] },
+  ],
+  [
+    'a second database',
+    { 'keycloak-db': { image: 'postgres' }, keycloak: { image: 'keycloak', ...using('keycloak-db') }, web, db },
+    { nodes: ['db'], skip: ['keycloak-db', 'keycloak', 'web'] },
+  ],
+  [
+    'a replica beside an unrelated server',
+    { web, db, 'db-replica': { image: 'postgres' }, wiki: { image: 'postgres' } },
+    { nodes: ['db', 'db-replica'], leader: 'db' },
+  ],
+  ['an image of any name', { web, db: { ...db, image: 'pgvecto-rs' } }, { client: 'postgres', nodes: ['db'] }],
+  ['peers without volumes', { peer1: { image: 'ledger' }, peer2: { image: 'ledger' } }, { nodes: ['peer1', 'peer2'] }],
+  [
+    'more voters than nodes',
+    {
+      ...{ data1: peer('a'), data2: peer('b') },
+      ...{ c1: peer('c', 'coordinator'), c2: peer('d', 'coordinator'), c3: peer('e', 'coordinator') },
+    },
+    { client: 'commands', nodes: ['data1', 'data2'] },
+  ],
+  [
+    'a backup of a volume',
+    {
+      backup: {
+        image: 'offen/docker-volume-backup',
+        volumes: [volume('site', '/backup/site'), volume('b', '/archive')],
+      },
+      site: { image: 'nginx', volumes: [volume('site')] },
+    },
+    { nodes: ['site'], backup: { service: 'backup', run: 'backup', restore: 'tar -xf "$$SNAPSHOT" -C /' } },
+  ],
+])('the data is found beside %s', (_, services, expected) => {
+  expect(blockFor(services)).toMatchObject(expected);
+});
+
+test('each other store is named with the keys that test it', () => {
+  const text = textFor({ web, db, jobs: { image: 'redis:7' }, search: { image: 'elasticsearch:8' } });
+  expect(text).toMatch(/jobs \(redis:7\).*client: redis and nodes: \[jobs\]/);
+  expect(text).toMatch(/search \(elasticsearch:8\).*client: commands/);
+});
+
+/** A backup service that mounts this script. */
+function withScript(image: string, script: string, environment: Record<string, string>): Service {
+  const source = join(tempFolder(), 'nightly.sh');
+  writeFileSync(source, `#!/bin/bash\n${script}`);
+  const volumes = [{ type: 'bind', source, target: '/nightly.sh' }, volume('backups', '/backups')];
+  return { image, command: ['sh', '-c', 'while sleep 1d; do /nightly.sh; done'], environment, volumes, ...using('db') };
+}
+
+const mysql: Service = { image: 'mysql', environment: { MYSQL_ROOT_PASSWORD: 'hunter22', MYSQL_DATABASE: 'orders' } };
+
+test.each<[string, Service, string]>([
+  [
+    'pg_dump | gzip >/backups/$(date +%F).sql.gz',
+    db,
+    'gunzip -c "$$SNAPSHOT" | PGPASSWORD="$$DB_PASS" psql -q -h db -U shop -d orders',
+  ],
+  [
+    'pg_dump -Fc -f /backups/$(date +%F).dump',
+    db,
+    'cat "$$SNAPSHOT" | PGPASSWORD="$$DB_PASS" pg_restore --clean --if-exists -h db -U shop -d orders',
+  ],
+  [
+    'mysqldump orders | zstd >/backups/$(date +%F).sql.zst',
+    mysql,
+    'zstd -dc "$$SNAPSHOT" | MYSQL_PWD="$$DB_PASS" mysql -h db -u root orders',
+  ],
+  [
+    'mongodump --gzip --archive=/backups/$(date +%F).gz',
+    { image: 'mongo' },
+    'mongorestore --host db --gzip --archive="$$SNAPSHOT"',
+  ],
+])('a restore is proposed for %s', (script, node, restore) => {
+  const backup = withScript(node.image ?? '', `${script}\nfind /backups -mtime +7 -delete`, { DB_PASS: 'hunter22' });
+  expect(blockFor({ db: node, nightly: backup })).toMatchObject({
+    nodes: ['db'],
+    backup: { service: 'nightly', run: 'bash /nightly.sh', restore, keep: 1, keepDays: 7 },
+  });
+});
+
+test('an inline loop is proposed without its schedule and its password', () => {
+  const script =
+    'set -e\nwhile true; do PGPASSWORD=hunter22 pg_dump -h db >/backups/$(date +%F).sql; sleep 86400; done';
+  const backup = { image: 'postgres', command: ['sh', '-c', script], environment: { DB_PASS: 'hunter22' } };
+  const { run } = blockFor({ db, backup: { ...backup, volumes: [volume('b', '/backups')] } }).backup;
+  expect(run).toMatch(/^set -e\nPGPASSWORD=\$\$\{DB_PASS\} pg_dump -h db >\/backups\/\$\$\(date \+%F\).sql;$/);
+});
+
+test('a backup that cannot be guessed or imitated leaves a block for the database alone', () => {
+  const encrypted = withScript('postgres', 'pg_dump | age -r $KEY >/backups/$(date +%F).sql.age', {});
+  expect(blockFor({ db, backup: encrypted })).toEqual({
+    client: 'postgres',
+    nodes: ['db'],
+    leader: 'db',
+    skip: ['backup'],
+  });
+  expect(textFor({ db, backup: encrypted })).toMatch(/# +restore: "" # fill this in/);
+  const remote = { image: 'restic/restic', environment: { RESTIC_REPOSITORY: 'sftp:nas:/b' }, ...using('db') };
+  expect(textFor({ db, backup: remote })).toContain('remote in RESTIC_REPOSITORY (sftp)');
+});
