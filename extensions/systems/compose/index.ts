@@ -16,8 +16,9 @@ export function composeSystem<Driver extends Store = Replicated>(
 ): OpenSystem<Driver>;
 export function composeSystem(...files: readonly [string, ...string[]]): OpenSystem<Store> {
   let loading: Promise<OpenSystem<Store>> | undefined;
-  function load(): Promise<OpenSystem<Store>> {
-    loading ??= import('./open.ts').then(({ loadCompose }) => loadCompose(files.join(',')));
+  async function load(): Promise<OpenSystem<Store>> {
+    const { loadCompose } = await import('./open.ts');
+    loading ??= loadCompose(files.join(','));
     return loading;
   }
   // A file that cannot be loaded fails when its first system is opened, and so gets the verdict unknown.
