@@ -110,7 +110,7 @@ describe('a row', () => {
       return totals?.incidents?.map(({ happened, costs }) => `${happened}: ${costs[0]?.text}`);
     };
     expect(await lostIn("the leader's disk is full")).toContain('the leader ran out of disk space: none');
-    expect(await lostIn('disks are full')).toEqual([expect.stringMatching(/space, and was then killed: at least/)]);
+    expect(await lostIn('disks are full')).toEqual([expect.stringMatching(/space, and then got killed: at least/)]);
   });
 
   test('keeps the loss that it has seen when the run ends first', async () => {

@@ -203,7 +203,7 @@ export class Episodes implements View {
   #noteStop(episode: Episode, node: string, fault: string): void {
     if (episode.starts.has(node)) return;
     const isFull = this.#outages.nodes('unreliable').includes(node);
-    if (isFull) episode.hardships.add(', and was then killed');
+    if (isFull) episode.hardships.add(', and then got killed');
     episode.starts.set(node, isFull ? 'by an operator' : (causes[fault] ?? 'by an operator'));
   }
 

@@ -44,10 +44,16 @@ interface Occurrence extends Omit<Row, 'lost'> {
 
 const lengthOf = ({ from, to }: Stall): number => to.atMs - from.atMs;
 
+function withoutStall({ began }: Episode, hadLoad: boolean): Cell {
+  return hadLoad ? cell('unknown', harms.unknown, began.line) : cell('no load ran', harms.idle, began.line);
+}
+
 class Table {
   /** Those of this scenario. */
   #occurrences: Occurrence[] = [];
   #scenario: string | undefined;
+  #isLoaded = false;
+  /** Whether the load has run during a fault since the last occurrence. */
   #hadLoad = false;
   /** The lost writes that an occurrence of this scenario has counted. */
   readonly #counted = new Set<Write>();
@@ -99,14 +105,14 @@ class Table {
     if (event.type === 'scenario') this.#begin(event.name);
     else if (event.type === 'step' && !this.#rounds.isUnderWay) this.#fixBounds();
     else if (event.type === 'waited') this.#waited(event, now);
-    else if (event.type === 'observed' && event.what === 'load') this.#hadLoad = true;
+    else if (event.type === 'observed' && event.what === 'load') this.#isLoaded = event.value === true;
+    else if (event.type === 'fault') this.#hadLoad ||= this.#isLoaded;
     else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#close('level', this.#rounds.lastLosses, now);
     else if (event.type === 'ended') this.#end(now, event.obstacle !== undefined);
   };
 
   #begin(name: string | undefined): void {
     this.#scenario = name;
-    this.#hadLoad = false;
     this.#counted.clear();
   }
 
@@ -179,14 +185,16 @@ class Table {
     const title = this.#episodes.title;
     const { current } = this.#stalls;
     const stalls = [...this.#stallsSeen, ...(ending === 'no service' && current ? [current] : [])];
+    const hadLoad = this.#hadLoad;
     const isNew = first !== undefined && episodes.at(-1) !== this.#told;
     this.#told = episodes.at(-1);
     this.#allowed = [];
     this.#stallsSeen = [];
     this.#longestMs = 0;
+    this.#hadLoad = false;
     if (!isNew) return;
     for (const write of losses?.flatMap(({ writes }) => writes) ?? []) this.#counted.add(write);
-    const stalled = this.#stallCell(stalls, ending, title) ?? this.#withoutStall(first);
+    const stalled = this.#stallCell(stalls, ending, title) ?? withoutStall(first, hadLoad);
     if (title === undefined) return;
     const back = this.#recovery.cellOf(episodes, ending, now, this.#counted.size > 0);
     const isExact = ending !== 'cut short' && losses?.every(({ strike }) => strike === undefined);
@@ -230,10 +238,6 @@ class Table {
       (worst, each) => (worst && worst.harm >= each.harm ? worst : each),
       undefined,
     );
-  }
-
-  #withoutStall({ began }: Episode): Cell {
-    return this.#hadLoad ? cell('unknown', harms.unknown, began.line) : cell('no load ran', harms.idle, began.line);
   }
 
   /** The leader returns in the end, so the cells tell what was seen while it was away. */
