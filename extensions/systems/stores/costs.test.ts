@@ -119,6 +119,20 @@ describe('a row', () => {
     expect(row(result, 'the leader crashed')?.[0]).toMatch(/^at least \d+, the last/);
   });
 
+  test('does not say that nothing is lost if only the nodes can be read', async () => {
+    const open = () => {
+      const store = asynchronousStore(pair);
+      let hasCrashed = false;
+      const stop = (node: string) => {
+        hasCrashed = true;
+        return store.stop(node);
+      };
+      return { ...store, stop, read: () => (hasCrashed ? Promise.reject(new Error('no route')) : store.read()) };
+    };
+    const result = await check(open, { ...crash, bail: true });
+    expect(row(result, 'all nodes crashed')?.[0]).toBe('unknown: nothing can be read');
+  });
+
   test('says that one node loses everything with its disk, which only a budget for that makes a violation', async () => {
     const resultWith = (budget: NonNullable<Store['budget']>) =>
       check(() => ({ ...forgetting(() => false), budget }), crash);

@@ -7,13 +7,11 @@
 import type { CheckContext, Follower } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
 import { MACHINE_LOSS } from '../../driver/budget.ts';
-import { asReplicated, replicationOf } from '../../driver/design.ts';
+import { replicationOf } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import type { StoreCheck } from '../../goals/shorthands.ts';
 import { situations } from '../../goals/situations.ts';
-import { lostIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
-import type { Write } from '../../state/dataset.ts';
 import { isWithinBudget, type Loss, Losses, NEXT_ROUND } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
 import { outlook, toleratedOutages } from '../../state/quorum.ts';
@@ -25,6 +23,7 @@ import type { LossBound } from '../../state/worstLoss.ts';
 import { type Cell, cell, costsOf, harms, lossCell, type Row, stallCell, UNBOUNDED } from './cells.ts';
 import { type Episode, Episodes } from './episodes.ts';
 import { beyondBudgetOfLeader, beyondBudgetOfOneNode, tellLostDisk } from './lostDisk.ts';
+import { LostWrites } from './lostWrites.ts';
 import { type Ending, Recovery } from './recovery.ts';
 import { StallBudget } from './stallBudget.ts';
 
@@ -55,11 +54,7 @@ class Table {
   #isLoaded = false;
   /** Whether the load has run during a fault since the last occurrence. */
   #hadLoad = false;
-  /** The lost writes that an occurrence of this scenario has counted. */
-  readonly #counted = new Set<Write>();
-  /** The losses within the budget since the last occurrence. */
-  #allowed: readonly Loss[] = [];
-  /** The stalls since then that are worth a look. */
+  /** The stalls since the last occurrence that are worth a look. */
   #stallsSeen: Stall[] = [];
   #longestMs = 0;
   /** The last episode of the last occurrence. */
@@ -74,6 +69,7 @@ class Table {
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
   readonly #survivors: Survivors;
+  readonly #lost: LostWrites;
   readonly #recovery: Recovery;
   readonly #budget: StallBudget;
 
@@ -89,6 +85,7 @@ class Table {
     this.#reaction = context.view(Reaction);
     this.#rounds = context.view(Rounds);
     this.#survivors = context.view(Survivors);
+    this.#lost = new LostWrites(driver, context);
     this.#recovery = new Recovery(driver, context);
     this.#budget = new StallBudget(driver, context);
   }
@@ -113,7 +110,7 @@ class Table {
 
   #begin(name: string | undefined): void {
     this.#scenario = name;
-    this.#counted.clear();
+    this.#lost.forget();
   }
 
   /** The rounds of a measurement are over, and those of the next must not decide its bounds. */
@@ -138,44 +135,15 @@ class Table {
 
   #waited(wait: Waited, now: Moment): void {
     if (wait.for === 'losses') {
-      this.#allowed = [...this.#allowed, ...this.#losses.counted.filter(isWithinBudget)];
+      this.#lost.takeAllowed();
       if (this.#rounds.isUnderWay && this.#rounds.isBounded) this.context.saw(situations.lossIsBounded);
     } else if (wait.for === 'service' && !this.#data.hasWrittenSince(wait.since)) {
-      this.#close('no service', this.#lostSince(wait.since), now);
+      this.#close('no service', this.#lost.since(wait.since), now);
     } else if (wait.for === 'contents') {
-      const losses = this.#lostSince(wait.since);
-      const goesOn = !wait.isLate && losses?.length === this.#allowed.length && this.#episodes.isAmidProcedure;
+      const losses = this.#lost.since(wait.since);
+      const goesOn = !wait.isLate && losses?.every(isWithinBudget) && this.#episodes.isAmidProcedure;
       if (!goesOn) this.#close(wait.isLate ? 'late' : 'level', losses, now);
     }
-  }
-
-  /** What the application cannot read, within the budget or not; undefined if nothing could be read. */
-  #lostSince(since: number): readonly Loss[] | undefined {
-    const data = this.#data;
-    const witnesses = asReplicated(this.driver) ? this.#outages.members.length : Number.POSITIVE_INFINITY;
-    if (data.ids.copy().called <= since && data.ids.nodeCopies(since).length < witnesses) return undefined;
-    const unlisted = data.sets.flatMap((set) => lostIn(data, set, since, witnesses));
-    return this.#withAllowed([...unlisted, ...data.fetches.failing(since).map(({ write }) => write)]);
-  }
-
-  /**
-   * What the application's latest reads lack, for a scenario that has ended before its check. A read that may lag counts
-   * only if it shows a write from after the fault.
-   */
-  #lostSoFar(began: Moment): readonly Loss[] | undefined {
-    const { sets, ids } = this.#data;
-    const isCurrent =
-      this.driver.staleReads !== true || ids.due.some((write) => write.called > began.line && ids.copy().shows(write));
-    const copies = sets.map((set) => set.copy()).filter(({ called }) => isCurrent && called > began.line);
-    const losses = this.#withAllowed(
-      copies.flatMap((copy) => copy.misses(this.driver.staleReads ? began.line : copy.called)),
-    );
-    return losses.length > 0 ? losses : undefined;
-  }
-
-  #withAllowed(writes: readonly Write[]): readonly Loss[] {
-    const fresh = [...new Set(writes)].filter((write) => write.answer === 'ok' && !this.#counted.has(write));
-    return [...this.#allowed, ...this.#losses.of(fresh)];
   }
 
   /** Makes an occurrence of the episodes since the last one. */
@@ -188,15 +156,14 @@ class Table {
     const hadLoad = this.#hadLoad;
     const isNew = first !== undefined && episodes.at(-1) !== this.#told;
     this.#told = episodes.at(-1);
-    this.#allowed = [];
+    this.#lost.count(losses ?? []);
     this.#stallsSeen = [];
     this.#longestMs = 0;
     this.#hadLoad = false;
     if (!isNew) return;
-    for (const write of losses?.flatMap(({ writes }) => writes) ?? []) this.#counted.add(write);
     const stalled = this.#stallCell(stalls, ending, title) ?? withoutStall(first, hadLoad);
     if (title === undefined) return;
-    const back = this.#recovery.cellOf(episodes, ending, now, this.#counted.size > 0);
+    const back = this.#recovery.cellOf(episodes, ending, now, this.#lost.hasCounted);
     const isExact = ending !== 'cut short' && losses?.every(({ strike }) => strike === undefined);
     const isMeasured = this.#rounds.isUnderWay || (ending !== 'level' && this.#rounds.includes(this.context.step));
     const bound = this.#rounds.isUnderWay && ending !== 'cut short' ? undefined : isExact ? 'known' : 'at least';
@@ -260,7 +227,7 @@ class Table {
   #end(now: Moment, isCutShort: boolean): void {
     const { driver, context } = this;
     const first = this.#episodes.all[0];
-    if (first !== undefined) this.#close('cut short', this.#lostSoFar(first.began), now);
+    if (first !== undefined) this.#close('cut short', this.#lost.soFar(first.began), now);
     const occurrences = this.#occurrences.splice(0);
     for (const each of occurrences) this.#tell(each);
     if (context.step < 0) return;
