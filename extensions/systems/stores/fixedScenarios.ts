@@ -13,6 +13,7 @@ import { type StoreGoal, scenario, writers } from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
 import { gridGoals } from './grid.ts';
 import { longOutageGoals } from './longOutages.ts';
+import { withOnRequest } from './onRequest.ts';
 import { withTableRows } from './tableRows.ts';
 
 function membershipGoals(driver: Store): readonly StoreGoal[] {
@@ -44,7 +45,8 @@ function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
 /** All goals in the order of their importance, given those of the checks. */
 export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
   const offered = offeredBy(driver, faultsFor(asSharded(driver) !== undefined));
-  const goals = withTableRows(inOrder(driver, offered, ofChecks), [...new Set([crash, ...offered])], driver);
+  const chosen = withOnRequest(inOrder(driver, offered, ofChecks), offered);
+  const goals = withTableRows(chosen, [...new Set([crash, ...offered])], driver);
   return [...goals, ...boundGoals(goals, driver)];
 }
 
@@ -54,9 +56,9 @@ function inOrder(driver: Store, offered: readonly Fault[], ofChecks: readonly St
   const firsts = ofFaults.flatMap((own) => own.slice(0, 1));
   const further = ofFaults.flatMap((own) => own.slice(1));
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
-  // A store with a placement has its own steps for short crashes, but none for a long one.
-  const outages = longOutageGoals(driver, sharded ? [crash, ...offered] : offered);
-  const last = [...outages, ...gridGoals(offered, driver), ...membershipGoals(driver)];
+  // A store with a placement has its own steps for a short crash of one node, but none for a long one or for several nodes.
+  const withCrash = sharded ? [crash, ...offered] : offered;
+  const last = [...longOutageGoals(driver, withCrash), ...gridGoals(withCrash, driver), ...membershipGoals(driver)];
   if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));

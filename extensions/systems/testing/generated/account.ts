@@ -8,10 +8,12 @@ import type { Link } from '../../history/events.ts';
 import type { Store } from '../../stores/driver/store.ts';
 
 /** What has happened to the nodes. The store cannot know that a machine is lost for good, so only a row says that. */
-export type FaultKind = 'crash' | 'power' | 'freeze' | 'partition' | 'shutdown' | 'disk' | 'machine loss';
+export type FaultKind = 'crash' | 'power' | 'freeze' | 'partition' | 'shutdown' | 'full disk' | 'machine loss';
 
 /** Whom a fault has hit. */
 export type Role = 'the leader' | 'a follower' | 'one node' | 'the node' | 'a majority' | 'all nodes';
+
+type Readable = Pick<ReadonlySet<string>, 'has'>;
 
 /** What a store knows of itself at any instant. No question changes the store or takes time. */
 export interface Insight {
@@ -20,7 +22,7 @@ export interface Insight {
   /** Whether it would take a write now, to whichever shard. */
   readonly takesWrites: boolean;
   /** The ids that the application would read once the store serves, if these nodes never came back. */
-  readableWithout(gone: readonly string[]): ReadonlySet<string>;
+  readableWithout(gone: readonly string[]): Readable;
   /** Gives a test of whether the store is back to normal, with all that it holds now. */
   recovery(): () => boolean;
 }
@@ -81,7 +83,7 @@ export class Account {
 
   /** The same driver, with its acknowledgements and its faults noted. */
   watching<Driver extends Store>(driver: Driver): Driver {
-    const { freeze, cutLinks, stopGracefully } = driver;
+    const { freeze, cutLinks, cutPower, fillDisk, stopGracefully, replace } = driver;
     const watched: Partial<Store> = {
       write: async (id, value) => {
         this.#writing += 1;
@@ -104,6 +106,21 @@ export class Account {
           this.#stop('shutdown', node);
           return stopGracefully(node);
         },
+      }),
+      ...(replace && {
+        replace: (node) => {
+          this.#restart(node);
+          return replace(node).finally(() => this.#endIfFaultless());
+        },
+      }),
+      ...(cutPower && {
+        cutPower: (nodes) => {
+          for (const node of nodes) this.#stop('power', node);
+          return cutPower(nodes);
+        },
+      }),
+      ...(fillDisk && {
+        fillDisk: (node, on) => this.#toggle('full disk', `disk ${node}`, on, [node], () => fillDisk(node, on)),
       }),
       ...(freeze && {
         freeze: (node, on) => this.#toggle('freeze', `freeze ${node}`, on, [node], () => freeze(node, on)),
@@ -143,7 +160,7 @@ export class Account {
   }
 
   /** Puts the writes that have become unreadable down to the last outage, and gives the ids that can be read. */
-  #charge(): ReadonlySet<string> {
+  #charge(): Readable {
     this.update();
     const readable = this.store.readableWithout([]);
     const all = this.#allAcknowledged();
@@ -179,7 +196,7 @@ export class Account {
     this.update();
   }
 
-  /** The kit also calls `stop` for a node that has just shut down, which is no further fault. */
+  /** The kit also calls `stop` for a node that has just shut down or lost power, which is no further fault. */
   #stop(kind: FaultKind, node: string): void {
     if (!this.#stopped.has(node)) this.#begin(kind, [node]);
     this.#stopped.add(node);

@@ -17,7 +17,10 @@ export interface Played {
 /** What the comparison must know of the store. */
 export interface Known {
   readonly size: number;
-  worstOf(fault: FaultKind, role: Role): Worst;
+  /** Whether a former leader brings writes back later. A row may count that time as a part of the recovery, or not. */
+  readonly merges?: boolean;
+  /** Without it, the store has no timers, and only the numbers of lost writes are judged. */
+  worstOf?(fault: FaultKind, role: Role): Worst;
 }
 
 /** One cell beside the truth. */
@@ -41,6 +44,7 @@ const verbs: readonly (readonly [RegExp, FaultKind])[] = [
   [/^ froze/, 'freeze'],
   [/^ got cut off/, 'partition'],
   [/^ shut down/, 'shutdown'],
+  [/^ ran out of disk/, 'full disk'],
 ];
 
 /** What a reader takes from the title of a row; undefined for one such as "several faults overlapped". */
@@ -50,16 +54,28 @@ export function subjectOf(title: string): { readonly role: Role; readonly fault:
   return role && fault && { role, fault };
 }
 
+/** Whether a row says that its fault was ended before the store had answered it. */
+export function isBrief(title: string): boolean {
+  return title.includes(' briefly');
+}
+
 function hasRole({ nodes, leaders }: Outage, role: Role, size: number): boolean {
   if (nodes.size === size) return role === 'all nodes' || role === 'the node';
   if (2 * nodes.size > size) return role === 'a majority';
+  if (leaders.length === 0) return role === 'one node' || role === 'the leader' || role === 'a follower';
   const hitsLeader = leaders.some((leader) => nodes.has(leader));
   return role === 'one node' || role === (hitsLeader ? 'the leader' : 'a follower');
 }
 
+/** Other rows say what follows from the design, such as that the only disk holds everything. */
+const wasPlayed = ({ times }: Incident): boolean => times > 0;
+
+/** Such cells say in words why no time applies. One that says "unknown" is not among them, and is never close. */
+const hasNoTime = ({ text }: Cost): boolean => /^(needs |no failover|no load ran)/.test(text);
+
 /** The titles under which a scenario may have shown an outage. Of several, the store cannot know which the kit has chosen. */
 function titlesFor(outage: Outage, { rows }: Played, size: number): readonly string[] {
-  const titles = rows.map(({ happened }) => happened);
+  const titles = rows.filter(wasPlayed).map(({ happened }) => happened);
   const fitting = titles.filter((title) => {
     const subject = subjectOf(title);
     if (subject === undefined) return true;
@@ -152,29 +168,35 @@ class Comparison {
   }
 
   judge(title: string, cost: Cost): JudgedCell | undefined {
-    const own = measures.filter(({ column }) => column.test(cost.column));
-    const timed = own.find(({ unit }) => unit === 'ms');
+    const isKnown = ({ unit }: Measure): boolean => unit === 'writes' || this.known.worstOf !== undefined;
+    const own = measures.filter((measure) => measure.column.test(cost.column) && isKnown(measure));
+    const timed = own.at(-1);
     const outages = this.#placed.filter(({ titles }) => titles.includes(title));
     if (timed === undefined) return undefined;
     const happenedMs = longest(outages.map(({ outage }) => timed.truthOf(outage, title, cost).least));
     const worstMs = this.#worstFor(title, cost, timed, outages);
     const truthMs = Number.isFinite(worstMs) ? Math.max(happenedMs, worstMs) : happenedMs;
     const errors = own.flatMap((measure) => this.#errorsOf(title, cost, measure, outages));
-    const atMost = cost.ms?.atMost;
+    const bounds = cost[timed.unit];
+    const atMost = bounds?.atMost;
     if (atMost !== undefined && atMost < worstMs && !isNear(atMost, worstMs))
       errors.push(`it says at most ${atMost} ms, but the timers allow ${worstMs} ms`);
-    const isClose = cost.ms !== undefined && isNear(atMost ?? cost.ms.atLeast, truthMs);
+    const isClose = bounds !== undefined && isNear(atMost ?? bounds.atLeast, truthMs);
     return { row: title, column: cost.column, text: cost.text, truthMs, isClose, errors };
   }
 
-  /** The kit may cut a leader's links before it takes the machine away, and the writes of that time are lost as well. */
+  /**
+   * A row that calls its fault brief says nothing of what the timers would do later. Before the kit takes a leader's
+   * machine away it may cut its links: the writes of that time are lost as well, and the election is that much further.
+   */
   #worstFor(title: string, cost: Cost, { worstOf }: Measure, outages: readonly Placed[]): number {
     const subject = subjectOf(title);
-    if (subject === undefined || worstOf === undefined) return 0;
-    const worst = this.known.worstOf(subject.fault, subject.role);
+    if (subject === undefined || worstOf === undefined || isBrief(title)) return 0;
+    const worst = this.known.worstOf?.(subject.fault, subject.role);
+    if (worst === undefined) return 0;
     if (subject.fault !== 'machine loss' || worst.lostMs === 0) return worstOf(worst, cost);
     const aloneMs = longest(outages.map(({ outage }) => (lostIn(outage, title).at(-1)?.atMs ?? 0) - outage.beganMs));
-    return worstOf({ ...worst, lostMs: worst.lostMs + aloneMs }, cost);
+    return worstOf({ lostMs: worst.lostMs + aloneMs, stalledMs: worst.stalledMs - aloneMs }, cost);
   }
 
   #errorsOf(title: string, cost: Cost, measure: Measure, outages: readonly Placed[]): string[] {
@@ -184,7 +206,8 @@ class Comparison {
     const most = longest(outages.map(({ outage }) => truthOf(outage, title, cost).most));
     const hidden = outages.find(({ outage, titles }) => titles.every((each) => this.#hides(each, outage, measure)));
     const errors: string[] = [];
-    if (bounds.atLeast > most + slackOf(measure))
+    const mayBeLater = this.known.merges === true && truthOf === recoveryOf;
+    if (bounds.atLeast > most + slackOf(measure) && !mayBeLater)
       errors.push(`it says at least ${bounds.atLeast} ${unit}, but no fault has cost more than ${most} ${unit}`);
     if (hidden !== undefined) {
       const { least } = truthOf(hidden.outage, title, cost);
@@ -208,5 +231,9 @@ const slackOf = ({ unit }: Measure): number => (unit === 'ms' ? RESOLUTION_MS : 
 /** Judges each cell of a table that the kit has made of these scenarios. */
 export function judgeCells(table: readonly Incident[], played: readonly Played[], known: Known): readonly JudgedCell[] {
   const comparison = new Comparison(table, played, known);
-  return table.flatMap(({ happened, costs }) => costs.flatMap((cost) => comparison.judge(happened, cost) ?? []));
+  return table
+    .filter(wasPlayed)
+    .flatMap(({ happened, costs }) =>
+      costs.flatMap((cost) => (!hasNoTime(cost) && comparison.judge(happened, cost)) || []),
+    );
 }

@@ -19,6 +19,8 @@ export interface Design {
   readonly hasExpiry?: boolean;
   /** `isolated` ones promise to lose no update. */
   readonly transactions?: 'none' | 'atomic' | 'isolated';
+  /** Whether the driver cannot cut the power, fill a disk or damage a file, as on a machine without root. */
+  readonly lacksDiskFaults?: boolean;
   /** What a write does when it cannot reach a quorum. All but `fails` leave it on the nodes that it has reached. */
   readonly withoutQuorum: 'fails' | 'times out' | 'throws' | 'hangs';
   /** A client without a leader asks the nodes in turn, or always the first that accepts its connection. */
@@ -72,5 +74,6 @@ export const designs: fc.Arbitrary<Design> = fc
     client: fc.constantFrom('in turn', 'in turn', 'sticky'),
     callMs: fc.integer({ min: 100, max: 300 }),
     recoveryMs: fc.constantFrom(10, 500, 3000),
+    lacksDiskFaults: fc.constantFrom(false, false, true),
   })
   .map(fitted);

@@ -20,6 +20,8 @@ export interface Scene {
   readonly acknowledged: readonly string[];
   /** Says that the store has now broken a promise. */
   broke(): void;
+  /** Names the set in which the flaw keeps the ids that the application can never read again. */
+  losesForGood(ids: ReadonlySet<string>): void;
 }
 
 /** One way to break a promise. */
@@ -96,6 +98,7 @@ function loses(which: 'oldest' | 'newest'): Effect {
     fits: () => true,
     apply(scene) {
       const lost = takenAtStrike(scene, which);
+      scene.losesForGood(lost);
       return listing(scene, (ids) => without(ids, lost));
     },
   };
@@ -107,6 +110,7 @@ function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string 
     apply(scene) {
       const valued = (): readonly string[] => scene.acknowledged.filter((id) => hasValue(id, scene.sound));
       const spoiled = new Set<string>();
+      scene.losesForGood(spoiled);
       scene.trigger.onStrike = () => {
         for (const id of valued().slice(-scene.count)) spoiled.add(id);
         scene.broke();

@@ -6,10 +6,9 @@ import { sample } from '../../../../properties/fastCheck.ts';
 import { checkSystem, type SystemResult } from '../../runner/checkSystem.ts';
 import { USUAL_TIME_MS } from '../../runner/target.ts';
 import { inFakeTime } from '../fakeTime.ts';
+import { JOBS } from './choice.ts';
 import { type Flaw, openStore, type StoreDescription, stores } from './store.ts';
 
-/** As many as the example drivers allow. */
-const JOBS = 3;
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 16));
 const drawn = sample(stores, { seed: testSeed, numRuns, unbiased: true });
 /** A file that gets a line of JSON for each store. */

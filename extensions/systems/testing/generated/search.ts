@@ -5,6 +5,8 @@ import type { SystemFailure, SystemRun } from '../../runner/outcome.ts';
 import { SystemTarget, USUAL_TIME_MS } from '../../runner/target.ts';
 import type { SystemScenario } from '../../scenarios/kind.ts';
 import { inFakeTime } from '../fakeTime.ts';
+import type { Account, AccountedStore } from './account.ts';
+import type { Played } from './cells.ts';
 
 /** How a run differs from the default one. */
 export interface Search {
@@ -47,4 +49,31 @@ export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !is
     }).finally(() => target.close());
     return { ...result, ...caseVerdict(properties, result) };
   });
+}
+
+/**
+ * Searches a store that keeps an account. Only one is open at a time, so every outage belongs to the scenario that has just ended.
+ * @param isWhole whether to make a default run, and not only the scenarios of the table.
+ */
+export async function searchAccounted(open: () => AccountedStore, seed: number, isWhole: boolean) {
+  const played: Played[] = [];
+  let account: Account | undefined;
+  const openDriver = () => {
+    const opened = open();
+    account = opened.account;
+    return opened.driver;
+  };
+  const result = await search(openDriver, {
+    seed,
+    jobs: 1,
+    hasRandomScenarios: isWhole,
+    isWanted: ({ measureRank }, isOnRequest) => (isWhole ? !isOnRequest : measureRank !== undefined),
+    onRun(run) {
+      const outages = account?.take() ?? [];
+      const summary = run.account?.summary;
+      if (summary?.purpose === 'search')
+        played.push({ name: summary.name, rows: summary.totals.incidents ?? [], outages });
+    },
+  });
+  return { ...result, played };
 }

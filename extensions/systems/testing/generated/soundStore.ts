@@ -162,5 +162,7 @@ function shardedStore({ size, recoveryMs, callMs, hasLocalRead, hasKeys }: Desig
 
 /** Opens a new store of this design. */
 export function soundStore(design: Design): GeneratedDriver {
-  return design.layout === 'sharded' ? shardedStore(design) : replicatedStore(design);
+  const store = design.layout === 'sharded' ? shardedStore(design) : replicatedStore(design);
+  const { cutPower: _power, fillDisk: _full, damageFile: _damage, ...others } = store;
+  return design.lacksDiskFaults ? others : store;
 }

@@ -5,9 +5,10 @@
 
 import * as fc from 'fast-check';
 import type { Answer } from '../../stores/driver/store.ts';
+import { Account, type AccountedStore } from './account.ts';
 import { dataEffects } from './dataEffects.ts';
 import { type Design, designs, hasLeader } from './design.ts';
-import { type Effect, effects } from './effects.ts';
+import { type Effect, effects, type Scene } from './effects.ts';
 import { type GeneratedDriver, soundStore } from './soundStore.ts';
 import { type Condition, roles, Trigger, triggerFaults } from './trigger.ts';
 
@@ -27,6 +28,7 @@ const effectsByName: ReadonlyMap<string, Effect> = new Map(Object.entries({ ...e
 
 /** Whether the design has the role and the fault, and promises to survive that fault there. */
 function canHappen(design: Design, { fault, role }: Condition): boolean {
+  if (design.lacksDiskFaults && ['power', 'disk-full', 'corruption'].includes(fault)) return false;
   const isSingle = role !== 'a majority' && role !== 'all nodes';
   if (isSingle && hasLeader(design) === (role === 'one node')) return false;
   if (!isSingle)
@@ -95,14 +97,21 @@ export const stores: fc.Arbitrary<StoreDescription> = designs.chain((design) =>
   ),
 );
 
-/** @param broke is called when the store breaks a promise. */
-export function openStore({ design, flaw }: StoreDescription, broke: () => void = () => {}): GeneratedDriver {
+/**
+ * @param broke is called when the store breaks a promise.
+ * @param losesForGood gets the set in which the flaw keeps the ids that it has taken, if it takes any.
+ */
+export function openStore(
+  { design, flaw }: StoreDescription,
+  broke: () => void = () => {},
+  losesForGood: Scene['losesForGood'] = () => {},
+): GeneratedDriver {
   const sound = soundStore(design);
   const effect = flaw && effectsByName.get(flaw.effect);
   if (flaw === undefined || effect === undefined) return sound;
   const trigger = new Trigger(flaw, sound);
   const acknowledged: string[] = [];
-  const changed = effect.apply({ sound, trigger, count: flaw.count, acknowledged, broke });
+  const changed = effect.apply({ sound, trigger, count: flaw.count, acknowledged, broke, losesForGood });
   const { write: flawedWrite = sound.write } = changed;
   const counting = async (sent: Promise<Answer> | undefined): Promise<Answer> => {
     const answer = (await sent) ?? 'unknown';
@@ -121,4 +130,23 @@ export function openStore({ design, flaw }: StoreDescription, broke: () => void 
     deleteKey: (key: string) => counting(deleteKey?.(key)),
   };
   return Object.assign({ ...sound }, trigger.watched(), changed, { write, ...keys });
+}
+
+/**
+ * Opens a store with an account of the ids that each fault has taken. Every design keeps what it has acknowledged, so
+ * those are the ids of its flaw. The account knows no stalls, since these designs have no timers that would set them.
+ */
+export function accountedStore(description: StoreDescription): AccountedStore {
+  let lost: ReadonlySet<string> = new Set();
+  const driver = openStore(description, undefined, (ids) => {
+    lost = ids;
+  });
+  const account = new Account({
+    nodes: driver.nodes,
+    leaders: [],
+    takesWrites: true,
+    readableWithout: () => ({ has: (id) => !lost.has(id) }),
+    recovery: () => () => false,
+  });
+  return { driver: account.watching(driver), account };
 }

@@ -91,13 +91,11 @@ export class Trigger {
           return this.#toggle('freeze', node, on, async () => sound.freeze?.(node, on));
         },
       }),
-      fillDisk: (node, on) => this.#toggle('disk-full', node, on, async () => sound.fillDisk?.(node, on)),
+      ...(sound.cutPower && this.#watchedDisks()),
       cutLinks: (links) => {
         this.#end(['partition'], sound.nodes);
         return this.#during('partition', cutOffBy(links, sound.nodes), async () => sound.cutLinks?.(links));
       },
-      cutPower: (nodes) => this.#during('power', nodes, async () => sound.cutPower?.(nodes)),
-      damageFile: (node, ...how) => this.#during('corruption', [node], async () => sound.damageFile?.(node, ...how)),
       stopGracefully: (node) => this.#during('rolling-restart', [node], async () => sound.stopGracefully?.(node)),
     };
   }
@@ -113,6 +111,15 @@ export class Trigger {
   /** Counts a write that was acknowledged. */
   noteStored(): void {
     if (this.#waiting !== undefined && --this.#waiting.writes <= 0) this.#strike(this.#waiting);
+  }
+
+  #watchedDisks(): Partial<GeneratedDriver> {
+    const { sound } = this;
+    return {
+      fillDisk: (node, on) => this.#toggle('disk-full', node, on, async () => sound.fillDisk?.(node, on)),
+      cutPower: (nodes) => this.#during('power', nodes, async () => sound.cutPower?.(nodes)),
+      damageFile: (node, ...how) => this.#during('corruption', [node], async () => sound.damageFile?.(node, ...how)),
+    };
   }
 
   #arm(): void {

@@ -37,6 +37,8 @@ export interface TimedDesign {
   readonly rejoin: 'discards' | 'merges' | 'diverges';
   /** Whether a call to a frozen node hangs, as over TCP, or fails at once. */
   readonly hangs: boolean;
+  /** Whether the driver can cut the power and fill disks. A leader with a full disk refuses writes, and stays the leader. */
+  readonly hasDiskFaults: boolean;
   readonly budget?: Budget;
 }
 
@@ -57,6 +59,7 @@ export function settleMsOf({ electionMs = 0, evictionMs = 0, shipMs, handoverMs,
 function worstOnLeader(design: TimedDesign, fault: FaultKind): Worst {
   const { electionMs, saveMs, shipMs, stepDownMs = FOREVER, handoverMs, isReplicated } = design;
   if (fault === 'shutdown') return { lostMs: 0, stalledMs: handoverMs };
+  if (fault === 'full disk') return { lostMs: 0, stalledMs: FOREVER };
   if (fault === 'partition' && (shipMs > 0 || !isReplicated)) {
     if (electionMs === undefined) return { lostMs: 0, stalledMs: 0 };
     return { lostMs: shipMs + Math.min(stepDownMs, electionMs), stalledMs: Math.max(0, electionMs - stepDownMs) };
@@ -66,10 +69,14 @@ function worstOnLeader(design: TimedDesign, fault: FaultKind): Worst {
   return { lostMs: fault === 'crash' || fault === 'power' ? saveMs : 0, stalledMs: FOREVER };
 }
 
-/** A node of unknown role may be a leader or a follower. Of a majority, it is only known that writes may stall. */
+/** A node of unknown role may be a leader or a follower. A former leader that merges brings its writes back. */
 export function worstOf(design: TimedDesign, fault: FaultKind, role: Role): Worst {
-  const onLeader = worstOnLeader(design, fault);
-  const onFollower = { lostMs: 0, stalledMs: fault === 'shutdown' ? 0 : (design.evictionMs ?? 0) };
+  const comesBack = design.rejoin === 'merges' && design.electionMs !== undefined && fault !== 'machine loss';
+  const onLeader = { ...worstOnLeader(design, fault), ...(comesBack && { lostMs: 0 }) };
+  const onFollower = {
+    lostMs: 0,
+    stalledMs: fault === 'shutdown' || fault === 'full disk' ? 0 : (design.evictionMs ?? 0),
+  };
   switch (role) {
     case 'the leader':
     case 'the node':
@@ -122,6 +129,7 @@ const habits = fc.record({
   phase: fc.nat(99).map((percent) => percent / 100),
   rejoin: fc.constantFrom('discards', 'discards', 'merges', 'diverges'),
   hangs: fc.boolean(),
+  hasDiskFaults: fc.boolean(),
 });
 
 /** The budget is half of what the slowest timer of its sort takes, so the store does not keep it. */

@@ -11,6 +11,13 @@ export type Log = { readonly id: string; readonly before: Log; readonly length: 
 const lengthOf = (log: Log): number => log?.length ?? 0;
 const appended = (before: Log, id: string): Log => ({ id, before, length: lengthOf(before) + 1 });
 
+/** Whether a log has all entries of an older one. */
+export function continues(log: Log, older: Log): boolean {
+  let entry = log;
+  while (lengthOf(entry) > lengthOf(older)) entry = entry?.before;
+  return entry === older;
+}
+
 /** The ids of a log, the newest first. */
 export function idsIn(log: Log): string[] {
   const ids: string[] = [];
@@ -21,6 +28,7 @@ export function idsIn(log: Log): string[] {
 /** What a shard must know of the machines on which it runs. */
 export interface Machines {
   runs(node: string): boolean;
+  isFull(node: string): boolean;
   /** Whether both run, and talk with each other. */
   reaches(node: string, other: string): boolean;
   /** Calls `work` later, unless the function that it gives is called first. */
@@ -106,7 +114,7 @@ export class Shard {
   }
 
   get takesWrites(): boolean {
-    return this.serves && !this.isHandingOver && !this.awaitsFollower;
+    return this.serves && !this.isHandingOver && !this.awaitsFollower && !this.machines.isFull(this.leader);
   }
 
   logOn(node: string): Log {

@@ -1,11 +1,11 @@
 /** Opens a store with timers as a driver, together with the account that it keeps of its faults. */
 
 import type { Link } from '../../../history/events.ts';
-import type { Answer, Replicated, Store } from '../../../stores/driver/store.ts';
+import type { Answer, MachineFaults, Replicated, Store } from '../../../stores/driver/store.ts';
 import { pause } from '../../memoryCluster.ts';
 import { Account, type AccountedStore, type Insight } from '../account.ts';
 import { settleMsOf, type TimedDesign } from './design.ts';
-import { idsIn, type Machines, Shard } from './shard.ts';
+import { continues, idsIn, type Machines, Shard } from './shard.ts';
 
 /** How long calls take. Writes are slow, so that a run makes few, and take from a half to one and a half of this. */
 const CALL_MS = { write: 100, read: 50 };
@@ -19,6 +19,7 @@ class TimedStore implements Machines, Insight {
   readonly #shards: readonly Shard[];
   readonly #down = new Set<string>();
   readonly #frozen = new Set<string>();
+  readonly #full = new Set<string>();
   #links: readonly Link[] = [];
   /** Ends the start of a node, or else its saving. */
   readonly #cancels = new Map<string, () => void>();
@@ -40,6 +41,10 @@ class TimedStore implements Machines, Insight {
 
   runs(node: string): boolean {
     return !this.#down.has(node) && !this.#frozen.has(node);
+  }
+
+  isFull(node: string): boolean {
+    return this.#full.has(node);
   }
 
   reaches(node: string, other: string): boolean {
@@ -66,11 +71,12 @@ class TimedStore implements Machines, Insight {
 
   /** No client can see a follower catch up unless the driver reads single nodes. */
   recovery(): () => boolean {
-    const before = this.#shards.map(({ shipments }) => shipments);
-    const hasCaughtUp = (): boolean =>
-      this.nodes.every((node) => this.runs(node)) &&
-      this.#shards.every((shard, nth) => shard.shipments > (before[nth] ?? 0) || this.#isLevel(shard));
-    return () => this.takesWrites && (!this.design.showsRoles || hasCaughtUp());
+    const [shard] = this.#shards;
+    if (!this.design.showsRoles || shard === undefined) return () => this.takesWrites;
+    const { shipments } = shard;
+    const log = shard.logOn(shard.leader);
+    const hasCaughtUp = (node: string): boolean => shard.shipments > shipments || continues(shard.logOn(node), log);
+    return () => this.takesWrites && this.nodes.every((node) => this.runs(node) && hasCaughtUp(node));
   }
 
   driver(): Store | Replicated {
@@ -87,6 +93,7 @@ class TimedStore implements Machines, Insight {
       freeze: async (node, on) => this.#change(() => (on ? this.#frozen.add(node) : this.#frozen.delete(node))),
       stopGracefully: (node) => this.#shutDown(node),
       ...(this.nodes.length > 1 && { cutLinks: async (links: readonly Link[]) => this.#cut(links) }),
+      ...(this.design.hasDiskFaults && this.#diskFaults()),
       close: async () => {
         this.#isClosed = true;
       },
@@ -106,8 +113,11 @@ class TimedStore implements Machines, Insight {
     };
   }
 
-  #isLevel(shard: Shard): boolean {
-    return this.nodes.every((node) => shard.logOn(node) === shard.logOn(shard.leader));
+  #diskFaults(): MachineFaults {
+    return {
+      cutPower: async (nodes) => this.#change(() => nodes.map((node) => this.#crash(node))),
+      fillDisk: async (node, on) => this.#change(() => (on ? this.#full.add(node) : this.#full.delete(node))),
+    };
   }
 
   #change(work: () => unknown): string {

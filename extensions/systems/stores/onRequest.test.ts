@@ -1,0 +1,56 @@
+/** The scenarios that run only on request, and the choice of them. */
+import { expect, test } from 'vitest';
+import { validated } from '../drivers/validate.ts';
+import { planFor, type Selection } from '../runner/plan.ts';
+import { choose, type Trial } from '../testing/generated/choice.ts';
+import type { Design } from '../testing/generated/design.ts';
+import { soundStore } from '../testing/generated/soundStore.ts';
+import { needlessWithDiskFaults, needlessWithoutDiskFaults } from './onRequest.ts';
+
+const NAME = 'crash of a follower, idle';
+
+function planOf(change: Partial<Design>, selection: Selection = {}, wasPlanned?: (name: string) => boolean) {
+  const store = soundStore({
+    layout: 'failover',
+    size: 3,
+    repair: 'at once',
+    hasLocalRead: true,
+    hasKeys: false,
+    hasValues: false,
+    withoutQuorum: 'fails',
+    client: 'in turn',
+    callMs: 100,
+    recoveryMs: 10,
+    ...change,
+  });
+  void store.close();
+  const { goals, onRequest, notSelected } = planFor(validated(store).kind, store, selection, wasPlanned);
+  const namesOf = (some: typeof goals) => some.flatMap(({ cases }) => cases.map(({ name }) => name));
+  return { played: namesOf(goals), onRequest: namesOf(onRequest), notSelected };
+}
+
+test.for([
+  [false, needlessWithDiskFaults],
+  [true, needlessWithoutDiskFaults],
+] as const)('each listed name is a scenario that is left out (without faults of disks: %s)', ([lacks, names]) => {
+  const layouts = ['failover', 'leaderless', 'sharded'] as const;
+  const plans = layouts.map((layout) => planOf({ layout, lacksDiskFaults: lacks }));
+  expect(plans.flatMap(({ onRequest }) => onRequest)).toEqual(expect.arrayContaining([...names]));
+  expect(plans.flatMap(({ played }) => played).filter((name) => names.includes(name))).toEqual([]);
+  expect(plans.flatMap(({ notSelected }) => notSelected)).toEqual([]);
+});
+
+test('such a scenario runs when it is named, and a stored run that has planned it is judged by it', () => {
+  expect(planOf({}, { scenarios: [NAME] }).played).toEqual([NAME]);
+  expect(planOf({}, {}, (name) => name === NAME).played).toContain(NAME);
+});
+
+test('the choice prefers the quicker of two scenarios, and keeps a slow one that alone catches a flaw', () => {
+  const ms = { quick: 1, twin: 2, slow: 50 };
+  const caughtBy = (...names: readonly string[]): readonly Trial[] =>
+    Object.entries(ms).map(([name, each]) => ({ name, ms: each, catches: names.includes(name) }));
+  expect(choose([caughtBy('quick', 'twin'), caughtBy('quick', 'twin', 'slow'), caughtBy('slow'), caughtBy()])).toEqual([
+    { name: 'quick', flaws: 2 },
+    { name: 'slow', flaws: 1 },
+  ]);
+});
