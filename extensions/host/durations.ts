@@ -16,8 +16,8 @@ export const durations = {
     operatorMs: (settleMs: number) => 5 * settleMs,
     /** A system that recovers is not pestered with a call that it has refused. */
     retryPauseMs: (settleMs: number) => Math.min(500, settleMs / 50),
-    /** A wait polls less often the longer it lasts, and so overshoots by about a tenth. */
-    pollPauseMs: (spentMs: number) => Math.min(500, 20 + spentMs / 10),
+    /** A wait polls less often the longer it lasts, and so overshoots by about a twentieth. */
+    pollPauseMs: (spentMs: number) => Math.min(500, 20 + spentMs / 20),
   },
 
   /** The built-in clients of protocols. */

@@ -148,6 +148,7 @@ export class StoreSession implements Session<StoreStep> {
     );
     if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
     await cluster.prepareForFault();
+    await this.#measuring.awaitFreshWrite();
     await inject({ ...step, nodes }, cluster);
   }
 

@@ -38,6 +38,7 @@ export class Load {
   #shifts: Shift[] = [];
   #answerMs = 0;
   #writing = 0;
+  #onAcknowledgement: (() => void) | undefined;
   #isHurrying = false;
   #isPaced = false;
   /** When a write was last answered, whichever way. */
@@ -91,6 +92,15 @@ export class Load {
     await work().finally(() => {
       this.#isPaced = false;
     });
+  }
+
+  /** Waits up to `ms` for the very instant at which the next write is acknowledged. */
+  async nextAcknowledgement(ms: number): Promise<void> {
+    const acknowledged = new Promise<void>((resolve) => {
+      this.#onAcknowledgement = resolve;
+    });
+    await this.run.within(ms, () => acknowledged);
+    this.#onAcknowledgement = undefined;
   }
 
   /** Lets the writers make so many further writes, for at most `ms`. */
@@ -188,6 +198,7 @@ export class Load {
     const answer = await this.client.write(ms, set, wish);
     this.#writing -= 1;
     if (answer !== undefined) this.#answeredAtMs = performance.now();
+    if (answer === 'ok') this.#onAcknowledgement?.();
     return answer;
   }
 

@@ -18,6 +18,8 @@ const onlyOnce = new Set(['startWriters', 'writeOldKeys', 'outlast', 'countCopie
 export class Measuring {
   /** For how long the fault of this round lasts at least. */
   #faultMs = 0;
+  /** Whether the fault of this round is aimed at an instant, and must not wait. */
+  #isAimed = false;
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
 
@@ -32,6 +34,17 @@ export class Measuring {
   /** Whether a step is taken although the scenario will fail, since the table still lacks what it shows. */
   isWanted(step: number): boolean {
     return this.run.isMeasuring && this.#rounds.includes(step);
+  }
+
+  /**
+   * Holds a measured fault back until a write has just been acknowledged. A store that saves now and then cannot have saved
+   * that write yet, so no round comes off without a loss by mere luck.
+   */
+  async awaitFreshWrite(): Promise<void> {
+    const { run, cluster } = this;
+    const isFirstFault = cluster.isLoaded && cluster.nodes.outages.isFaultless;
+    if (isFirstFault && !this.#isAimed && this.#rounds.includes(run.step))
+      await cluster.load.nextAcknowledgement(cluster.liveness.patienceMs);
   }
 
   /** Lets the faults in force last under load until the store has answered them, or has had its time for that. */
@@ -67,12 +80,14 @@ export class Measuring {
       run.observe(NEXT_ROUND, true, 'the fault is repeated');
       await cluster.roles.assign();
       await cluster.startLoad();
-      const { loadMs = 0, faultMs = 0 } = rounds.nextFrom(run.atMs) ?? {};
+      const { loadMs = 0, faultMs = 0, isAimed = false } = rounds.nextFrom(run.atMs) ?? {};
       this.#faultMs = faultMs;
+      this.#isAimed = isAimed;
       await cluster.letTimePass(loadMs);
       for (const step of repeated) await apply(step);
     }
     this.#faultMs = 0;
+    this.#isAimed = false;
   }
 
   /** The check of the data would end a scenario that has lost writes, so its nodes only have to catch up. */

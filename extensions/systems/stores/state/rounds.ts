@@ -121,6 +121,8 @@ export class Rounds implements View {
     if (this.#isCounted || strike === undefined || losses === undefined || this.#data.ids.copy().called <= since)
       return;
     const times = losses.flatMap(({ writes }) => [writes[0], writes.at(-1)].flatMap((each) => each?.dueMs ?? []));
+    const stall = this.#longestStall;
+    const hasStalled = stall !== undefined && stall.to.atMs - stall.from.atMs > durations.table.precisionMs(0);
     this.#rounds.push({
       servedMs: this.#servedMs,
       loadMs: strike.atMs - (this.#loadedMs ?? 0),
@@ -130,13 +132,13 @@ export class Rounds implements View {
       beforeMs: strike.atMs - Math.min(strike.atMs, ...times),
       spanMs: Math.max(0, ...losses.map(({ spanMs }) => spanMs)),
       writes: sumOf(losses.map(({ writes }) => writes.length)),
+      losesOlder: times.some((dueMs) => dueMs <= strike.atMs),
+      hasStalled,
       isOpenEnded: losses.some(isOpenEnded),
       tookMs: this.#nowMs - strike.atMs,
       lostMs: strike.lostMs,
     });
     this.#isCounted = true;
-    const stall = this.#longestStall;
-    const hasStalled = stall !== undefined && stall.to.atMs - stall.from.atMs > durations.table.precisionMs(0);
     this.#servedMs = hasStalled ? stall.to.atMs : Math.min(strike.endedMs, this.#nowMs);
   }
 }

@@ -8,6 +8,7 @@
  * tried and the same aim has shown it twice.
  */
 
+import { countOf } from '../../../../model/util/lists.ts';
 import { durations } from '../../../host/durations.ts';
 
 /** By this factor the load or the fault grows from round to round. */
@@ -38,6 +39,10 @@ export interface Round {
   readonly spanMs: number;
   /** How many writes it has lost. */
   readonly writes: number;
+  /** Whether one of them was acknowledged before the fault. */
+  readonly losesOlder: boolean;
+  /** Whether writes have stalled, which they do not if the fault hits a node that no longer leads. */
+  readonly hasStalled: boolean;
   /** Whether writes were being lost until the kit ended the fault. */
   readonly isOpenEnded: boolean;
   /** From the fault until its losses were counted. */
@@ -64,6 +69,8 @@ export interface NextRound {
   readonly loadMs: number;
   /** For how long the fault lasts at least. */
   readonly faultMs: number;
+  /** Whether the end of the load is the instant before an expected save. */
+  readonly isAimed?: boolean;
 }
 
 const greatest = (rounds: readonly Round[], key: 'beforeMs' | 'loadMs' | 'spanMs'): number =>
@@ -85,9 +92,10 @@ function aimedIn(rounds: readonly Round[]): number {
 
 /** A round that has lost little may have come just after a save. So may one that has lost nothing, which is repeated only if that is quick. */
 function isSettledByFew(rounds: readonly Round[], last: Round): boolean {
-  if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return rounds.length > 2;
+  const hasHit = ({ writes, hasStalled }: Round): boolean => writes > 0 || hasStalled;
+  if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return countOf(rounds, hasHit) > 2;
   if (rounds.length > 1) return true;
-  const isInDoubt = last.spanMs <= durations.table.precisionMs(0) || last.lostMs > 0;
+  const isInDoubt = last.losesOlder || last.spanMs <= durations.table.precisionMs(0) || last.lostMs > 0;
   if (last.writes > 0 && isInDoubt) return false;
   return last.tookMs > durations.table.quickRoundMs;
 }
@@ -163,5 +171,5 @@ export function nextRound(rounds: readonly Round[], servedMs: number, nowMs: num
   if (timer === undefined || timer.everyMs <= 0) return { loadMs: HEADROOM * leastMs, faultMs: 0 };
   const aheadMs = durations.table.beforeSaveMs + last.delayMs;
   const periods = Math.ceil((nowMs + leastMs + aheadMs - timer.atMs) / timer.everyMs);
-  return { loadMs: timer.atMs + periods * timer.everyMs - aheadMs - nowMs, faultMs: 0 };
+  return { loadMs: timer.atMs + periods * timer.everyMs - aheadMs - nowMs, faultMs: 0, isAimed: true };
 }

@@ -117,7 +117,9 @@ export function stallCell(
   const lowerBound = (words: string, rank: number): Cell =>
     timeCell(cell(`${words} ${seconds(atLeastMs)}`, rank + atLeastMs, ...lines), atLeastMs);
   if (!stall.isOver) return hasGivenUp ? lowerBound('more than', UNBOUNDED) : lowerBound('at least', 0);
-  const ms = to.atMs - from.atMs;
+  // The kit learns of a shard's stall only from the next write to that shard, so it may have begun with the fault.
+  const mayBeEarlier = stall.isPartial && from.atMs - began.atMs < durations.table.noticeableStallMs;
+  const ms = to.atMs - (mayBeEarlier ? Math.min(from.atMs, began.atMs) : from.atMs);
   const hasOutlasted = ended !== undefined && from.line < ended.line && ended.line < stall.knownLine;
   if (hasOutlasted && wasHopeless) {
     const afterMs = Math.max(0, to.atMs - ended.atMs);

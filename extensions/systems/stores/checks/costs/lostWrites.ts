@@ -75,6 +75,20 @@ export class LostWrites {
     return losses.length > 0 ? losses : undefined;
   }
 
+  /** Where reads may lag, a write that a round has missed may be readable by the end of the scenario, and is then not lost. */
+  withoutReturned(losses: readonly Loss[]): readonly Loss[] {
+    if (this.driver.staleReads !== true) return losses;
+    const { sets, fetches } = this.#data;
+    const withoutValue = new Set(fetches.failing(0).map(({ write }) => write));
+    const isGone = (write: Write): boolean =>
+      withoutValue.has(write) || sets.every((set) => set.copy().held.get(write.key) !== write);
+    return losses.flatMap((loss) => {
+      const writes = loss.writes.filter(isGone);
+      const [oldest] = writes;
+      return oldest ? { ...loss, writes, spanMs: loss.spanMs - (oldest.dueMs - (loss.writes[0]?.dueMs ?? 0)) } : [];
+    });
+  }
+
   #withAllowed(writes: readonly Write[]): readonly Loss[] {
     const fresh = [...new Set(writes)].filter((write) => write.answer === 'ok' && !this.#counted.has(write));
     return [...this.#allowed, ...this.#losses.of(fresh)];

@@ -37,6 +37,11 @@ function endOf(episode: Episode | undefined): Moment | undefined {
   return episode?.ended ?? (episode?.procedure && episode.faults.size === 0 ? episode.began : undefined);
 }
 
+/** A server that outlives its full disk recovers from the moment at which it has room, and not only once the kit has seen that. */
+function recoveryFrom(episode: Episode | undefined): Moment | undefined {
+  return (episode?.starts.size === 0 ? episode.relieved : undefined) ?? endOf(episode);
+}
+
 /** Follows the reads after the faults, so that the time ends at the first complete one, and not with the kit's checks. */
 export class Recovery {
   /** The end of the faults from which these count. */
@@ -67,7 +72,7 @@ export class Recovery {
 
   readonly follow: Follower = (event, line, call) => {
     if (event.type === 'call' && operatorMethods.has(event.method)) this.#operatorLine = line;
-    const ended = endOf(this.#episodes.current);
+    const ended = recoveryFrom(this.#episodes.current);
     if (ended !== this.#ended) this.#restart(ended);
     if (ended === undefined || call === undefined || call.atMs < ended.atMs || event.type !== 'answer') return;
     const { read, written } = this.#data;

@@ -244,8 +244,10 @@ class Table {
     // A scenario that only happened to have this fault, and has shown nothing yet, must not blot out those that have.
     if (ending === 'cut short' && losses === undefined && !isOwn) return;
     const reason = ending === 'cut short' ? 'the scenario ended first' : 'nothing can be read';
-    const lost = losses
-      ? lossCell(losses, bound ?? this.#rounds.bound, ...lines)
+    // A leader whose machine is lost returns in the scenario, but would not in production.
+    const gone = fault === MACHINE_LOSS ? losses : losses && this.#lost.withoutReturned(losses);
+    const lost = gone
+      ? lossCell(gone, bound ?? this.#rounds.bound, ...lines)
       : cell(`unknown: ${reason}`, harms.unknownLoss, ...lines);
     this.context.incident(title, costsOf({ lost, stalled, back }), { fault });
   }
