@@ -39,7 +39,7 @@ export const commands: readonly CommandEntry[] = [
   },
   {
     name: 'compare',
-    description: 'run the same scenarios on two builds, and show what has changed',
+    description: 'run the same scenarios on two builds or stores, and show what has changed',
     group: groups.judging,
     load: async () => (await import('./commands/compare.ts')).defineCompare,
   },

@@ -1,6 +1,7 @@
 import { type CampaignResult, unconfirmedIn } from '../engine/index.ts';
 import { expectReplaceable, type FolderContent, replaceFolder } from '../fixtures/files.ts';
 import { jsonText } from '../fixtures/write.ts';
+import { changesFileName } from './cases/changes.ts';
 import { historyPath, statesFolder } from './cases/histories.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
@@ -16,6 +17,7 @@ export const recordingName = 'recording.jsonl.gz';
 
 const ownFiles = [
   historyPath,
+  changesFileName,
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
   /^unconfirmed\/[A-Za-z0-9-]+\.json$/,
   /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|default-timings|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|lost\.txt|history\.jsonl(\.gz)?|transcript\.sql|regression\.(test\.ts|txt))$/,

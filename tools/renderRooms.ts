@@ -43,6 +43,7 @@ export const folderOrders = {
     'drivers',
     'runner',
     'compose',
+    'changes',
     'commands',
     'cli',
   ],

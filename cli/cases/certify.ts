@@ -2,9 +2,12 @@
 
 import type { Command } from 'commander';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
+import { freeChangesName } from '../../reports/cases/changes.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
+import { caseReport } from '../../reports/cases/report.ts';
 import { listText } from '../../reports/cases/text.ts';
+import { writeCaseReport } from '../../reports/cases/view.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { plain } from '../../reports/text.ts';
@@ -77,17 +80,37 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
       baseline === undefined ? undefined : await session.open(baseline, { ...choices, purpose: 'baseline' });
     const { time, runs, ...otherLimits } = limits(options, opened, isGiven);
     const timeLimitMs = searchTime('cases', time, performance.now() - startMs);
-    const record = await search(
-      { ...options, kind, opened, openedBaseline, runs, ...otherLimits, timeLimitMs },
-      session,
-      context,
-    );
+    const given = { ...options, kind, opened, openedBaseline, runs, ...otherLimits, timeLimitMs };
+    const record = await withChanges(await search(given, session, context), given, session, context);
     const code = await publishRecord(kind, record, options, context);
     if (shard === undefined) return code;
     writeCaseShard(out, shard, { ...choices, jobs: undefined, runs }, record, context);
     // What this shard has not exercised may be the work of another.
     return code === exits.unknown && record.result.interrupted === undefined ? exits.conforms : code;
   });
+}
+
+/** What another command may say of a search. All else is as the target has it by default. */
+export interface Wishes extends Pick<Options, 'target' | 'out' | 'seed' | 'time'> {
+  readonly runs: number | undefined;
+  readonly choices: TargetChoices;
+}
+
+/** Opens a target and searches it as `certify` would, but shrinks nothing, and prints only its progress. */
+export async function searchOn(kind: CaseKind, name: string, wishes: Wishes, session: Session, context: Context) {
+  const { target, out, seed, time, choices } = wishes;
+  const startMs = performance.now();
+  context.stderr.write(`starting ${plain(target)}\n`);
+  const opened = await session.open(name, { ...choices, purpose: 'search', out, seed, endMs: time && startMs + time });
+  const options = { ...wishes, format: 'table', history: false, runs: wishes.runs ?? 0, shrink: 0 } as const;
+  const { time: limitMs, ...otherLimits } = limits(
+    options,
+    opened,
+    (option) => option === 'runs' && wishes.runs !== undefined,
+  );
+  const timeLimitMs = searchTime('cases', limitMs, performance.now() - startMs);
+  const given = { ...options, ...otherLimits, shrink: 0, kind, opened, openedBaseline: undefined, timeLimitMs };
+  return search(given, session, context);
 }
 
 function baselineName({ baseline }: Options, entry: CaseTargetEntry): string | undefined {
@@ -152,6 +175,19 @@ async function search(given: Search, session: Session, context: Context): Promis
 function scenarioNames(goals: OpenCaseTarget['goals'] = []): readonly string[] {
   const runnable = goals.filter(({ obstacle }) => obstacle === undefined);
   return [...new Set(runnable.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+}
+
+/** Adds what the target proposes. The report is saved before the trials, which take a while and may be interrupted. */
+async function withChanges(record: CaseRecord, given: Search, session: Session, context: Context): Promise<CaseRecord> {
+  const { kind, opened, target, out, bail, shard, baseline } = given;
+  if (opened.changesAfter === undefined || session.signal.aborted) return record;
+  const progress = new SearchProgress(context.stderr, given);
+  const request = { fileName: freeChangesName(target, out), onStep: (text: string) => progress.show(text) };
+  const untried = { ...record, changes: await opened.changesAfter(record, { ...request, mayTry: false }) };
+  if (bail || shard || baseline !== undefined || untried.changes.file === undefined) return untried;
+  writeCaseReport(caseReport(kind, untried, { out, complete: true }));
+  const trying = opened.changesAfter(record, { ...request, mayTry: true }).then((changes) => ({ ...record, changes }));
+  return progress.during(() => session.untilInterrupt(trying, () => untried));
 }
 
 function list(target: OpenCaseTarget, { format }: Options, context: Context): number {

@@ -18,6 +18,8 @@ import { comparisonView } from '../../extensions/compare/reports/view.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';
+import { withNemesis } from '../cases/nemesis.ts';
+import { withScenario } from '../cases/scenarioOption.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
@@ -71,7 +73,7 @@ export function defineCompare(command: Command, context: Context): void {
     .requiredOption('--base <target>', 'the build before the change, named like --target, or a file of --record')
     .option(
       '--target <target>',
-      'the build with the change: frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
+      'the build or the store with the change: system:FILE, frontend:FOLDER, stdio:COMMAND, module:PATH, memory:MUTANT',
     )
     .addOption(recording.conflicts(['target', 'accept', 'bail', 'failUnchecked', 'reporter']))
     .addOption(
@@ -88,8 +90,12 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withReporters(command, 'html and junit are always written; by default in GitHub Actions also sarif and github');
+  withScenario(withNemesis(command));
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
-    if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
+    if ([options.base, options.target].some((each) => each?.startsWith('system:'))) {
+      const { compareStores } = await import('../../extensions/systems/cli/compare.ts');
+      context.exitWith(await compareStores(command, context));
+    } else if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
     else await record(options.record, options, context);
   });
 }

@@ -20,6 +20,18 @@ export const durations = {
     pollPauseMs: (spentMs: number) => Math.min(500, 20 + spentMs / 20),
   },
 
+  /** The trial of a changed setting, and the comparison of two stores. */
+  changes: {
+    /** One measurement of latency or rate takes this long, which gives even a store that syncs some dozen writes. */
+    loadMs: 400,
+    /** A write that is under way at the end of a measurement gets this much longer. */
+    lastWriteMs: 1000,
+    /** Unless the user sets a limit, the trials end after this time. */
+    trialsMs: 600_000,
+    /** Two times of a table that are closer than this do not differ, since the kit polls and shares the machine. */
+    noiseMs: 500,
+  },
+
   /** The built-in clients of protocols. */
   clients: {
     /** How long a server may take to accept a connection. */

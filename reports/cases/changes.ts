@@ -1,4 +1,6 @@
 /** What a report advises its reader to change, and what the trial of those changes has shown. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import { flag, listOf, matching, open, optional, record, texts, words } from '../../model/util/schema.ts';
 
 /** The name of the file with the changes. A number follows where the target itself includes an earlier one. */
@@ -19,8 +21,32 @@ export interface Changes {
   readonly trial?: readonly (readonly string[])[] | undefined;
   /** Sentences, such as on a harm that no setting ends. */
   readonly remarks: readonly string[];
-  /** The name of the file in the report that makes the changes. */
-  readonly file?: string | undefined;
+  /** The file in the report that makes the changes. */
+  readonly file?: { readonly name: string; readonly text: string } | undefined;
+}
+
+/** How a target is asked for its changes. */
+export interface ChangeRequest {
+  /** Without it, each change is only proposed. */
+  readonly mayTry: boolean;
+  /** That of the file with the changes. */
+  readonly fileName: string;
+  /** Gets what is being done, in words. */
+  onStep(text: string): void;
+}
+
+/** The files with changes that lie in a report and that its own target includes, by their names. They must outlive the report. */
+export function includedChangeFiles(target: string, out: string): ReadonlyMap<string, string> {
+  const paths = target.replace(/^\w+:/, '').split(',');
+  const own = paths.filter((path) => resolve(dirname(path)) === resolve(out) && changesFileName.test(basename(path)));
+  return new Map(own.filter((path) => existsSync(path)).map((path) => [basename(path), path]));
+}
+
+/** The first name that none of those files has. */
+export function freeChangesName(target: string, out: string): string {
+  const taken = includedChangeFiles(target, out);
+  const names = ['safer.yaml', ...Array.from({ length: taken.size }, (_, nth) => `safer-${nth + 2}.yaml`)];
+  return names.find((name) => !taken.has(name)) ?? '';
 }
 
 /** See {@link Changes}. */
@@ -28,7 +54,7 @@ export const changesSchema = open<Changes>({
   proposed: listOf(record({ what: words, isTried: flag })),
   trial: optional(listOf(texts)),
   remarks: texts,
-  file: optional(matching(changesFileName.source)),
+  file: optional(record({ name: matching(changesFileName.source), text: words })),
 });
 
 /** A change as an item of a list. */

@@ -1,9 +1,11 @@
 /** Chooses what the first screen says below its table, alike in a terminal and on the page: what is wrong, and what was left out. */
 import { join } from 'node:path';
-import { shellWord } from '../shellWord.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { kitCommand } from '../namedTarget.ts';
 import { capitalized } from '../text.ts';
 import { gapsIn } from './figures.ts';
 import { harmOf } from './headline.ts';
+import { incidentsIn, writesLostIn } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
@@ -18,7 +20,15 @@ function circumstancesOf({ record }: CaseReport, { source, scenario }: ReportedF
   // The message of a crash state or of a backup job begins with its fault.
   if (scenario.advice !== undefined || scenario.steps.length === 0) return '';
   const steps = scenario.steps.map(([action]) => action).join('; ');
-  return inOwnWords(record, source === undefined ? `After the steps "${steps}": ` : `In the scenario "${source}": `);
+  if (source === undefined) return inOwnWords(record, `After the steps "${steps}": `);
+  // A row has the loss of its worst round, and the finding that of all.
+  const hasRounds = incidentsIn(record).some(
+    (row) => row.scenario === source && row.times > 1 && writesLostIn(row) > 0,
+  );
+  return inOwnWords(
+    record,
+    `In the scenario "${source}"${hasRounds && scenario.proof?.lost ? ', over all its rounds' : ''}: `,
+  );
 }
 
 /** The advice at the end of a message is left to the list of changes. */
@@ -30,11 +40,25 @@ export function briefOf(report: CaseReport, finding: ReportedFinding): BriefFind
   return { title: isInHeadline ? undefined : heading, seen };
 }
 
-/** Where the files of a run are, and how to use the one with the changes. */
-export function changesFileText({ record, out, changes }: CaseReport): string | undefined {
+/** What the file with the changes is, and the line for a shell that checks it. */
+export function changesFileUse({ record, out, changes }: CaseReport): { purpose: string; line: string } | undefined {
   if (changes?.file === undefined) return undefined;
-  const path = join(out, changes.file);
-  return `Merge ${path} into your compose file. To check all with it: --target ${shellWord(`${record.target},${path}`)}`;
+  const path = join(out, changes.file.name);
+  return {
+    purpose: `Merge ${path} into your compose file. This runs all checks with it:`,
+    line: kitCommand(['certify', '--target', `${record.target},${path}`]),
+  };
+}
+
+/** Joins the lines that end with the same reason in parentheses. */
+function byReason(lines: readonly string[]): readonly string[] {
+  const parts = lines.map((line) => {
+    const [, what = line, reason = ''] = /^([^(]*) (\(.*\))$/s.exec(line) ?? [];
+    return { what, reason: reason.replace(/(?<=--nemesis) [\w-]+/, '') };
+  });
+  return [...grouped(parts, (part) => part.reason || part.what).values()].map((same) =>
+    `${same.map(({ what }) => what).join(', ')} ${same[0].reason}`.trimEnd(),
+  );
 }
 
 /** What this run has left out, without the limits that every run of its kind has. Each is one paragraph. */
@@ -46,7 +70,7 @@ export function gapLines(report: CaseReport): readonly string[] {
   const paragraphs = {
     'no verdict on': open.join(', '),
     'not seen': verdict === 'conforms' ? unproven.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
-    'not tried': notTried.join('; '),
+    'not tried': byReason(notTried).join('; '),
   };
   return Object.entries(paragraphs).flatMap(([label, text]) =>
     text === '' ? [] : inOwnWords(record, `${capitalized(label)}: ${text}.`),

@@ -5,8 +5,9 @@ import { subjectDefinitions } from '../../properties/subjects.ts';
 import { aboutText, allKeptText, brokenText, listed } from '../outline/sentences.ts';
 import { counted } from '../text.ts';
 import { amount, figure } from './figures.ts';
+import type { DescribedCase } from './kind.ts';
 import { inOwnWords } from './ownWords.ts';
-import type { CaseRecord, DescribedCase } from './record.ts';
+import type { CaseRecord } from './record.ts';
 
 /** A headline names so many. */
 const MOST_HARMS = 3;

@@ -2,6 +2,7 @@
 import type { Cost, Incident } from '../../engine/search/index.ts';
 import { grouped, sumOf } from '../../model/util/lists.ts';
 import { figure } from './figures.ts';
+import type { Searched } from './kind.ts';
 import { inOwnWords } from './ownWords.ts';
 import type { CaseRecord } from './record.ts';
 
@@ -43,7 +44,7 @@ export function writesLostIn({ costs }: Incident): number {
  * A loss may show where no row is measured, such as without any fault, or only in the replay of an earlier finding.
  * The table must not say "none" above it.
  */
-function rowsOfFindings({ result }: CaseRecord, measured: readonly Incident[]): readonly Incident[] {
+function rowsOfFindings({ result }: Searched, measured: readonly Incident[]): readonly Incident[] {
   if (measured.some((row) => row.times > 0 && (costIn(row, WRITES_LOST)?.harm ?? 0) >= 1)) return [];
   return result.findings.flatMap(({ status, source = 'the steps of a finding', scenario: { proof } }) => {
     const lost = proof?.lost?.length ?? 0;
@@ -56,7 +57,7 @@ function rowsOfFindings({ result }: CaseRecord, measured: readonly Incident[]): 
 }
 
 /** The most harmful come first, by the first column in which two differ. */
-export function incidentsIn(record: CaseRecord): readonly Incident[] {
+export function incidentsIn(record: Searched): readonly Incident[] {
   const measured = record.result.totals?.incidents ?? [];
   const incidents = [...measured, ...rowsOfFindings(record, measured)];
   const columns = columnsOf(incidents);

@@ -3,6 +3,7 @@ import type { Check } from '../../adapters/check.ts';
 import type { CaseFailure, CaseResult, CaseTarget, RunPlot, Shard } from '../../engine/search/index.ts';
 import type { FixtureFormat } from '../../fixtures/caseFixture.ts';
 import type { SubjectName, Suite } from '../../properties/questions/index.ts';
+import type { ChangeRequest, Changes } from './changes.ts';
 
 /** A kind of target. `cli/cases/targets.ts` lists the kinds. */
 export interface CaseKind<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure> {
@@ -124,8 +125,22 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   canRun?(scenario: Case): boolean;
   /** How many chances to fail `replay` gives a case, in place of `attempts`. */
   replayAttempts?(scenario: Case): number;
+  /** What to change, given the result of its search. Its own systems have ended by then. */
+  changesAfter?(record: Searched, request: ChangeRequest): Promise<Changes>;
   /** Ends all that it has started. After an interrupt, a run may still be under way. */
   close?(): Promise<unknown>;
+}
+
+/** A case as reports need it. */
+export interface DescribedCase extends CaseDescription {
+  readonly size: number;
+  /** The content of its file. */
+  readonly fixture: unknown;
+}
+
+/** The result of a search, with its findings in words. */
+export interface Searched {
+  readonly result: CaseResult<DescribedCase>;
 }
 
 /** A case in words. The texts may quote the target, since every format escapes them. */

@@ -9,6 +9,7 @@ const ofLibraries: readonly (readonly [RegExp, string])[] = [
   [/\ball nodes lose\b/g, 'the machine loses'],
   [/\b(all nodes|the nodes) are\b/g, 'the program is'],
   [/\b(all nodes|(the only|the|a single|a|one) (node|server))\b/g, 'the program'],
+  [/\ba new node\b/g, 'a new machine'],
   [/\b(this|the) cluster\b/g, 'the store'],
 ];
 

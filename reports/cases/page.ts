@@ -7,7 +7,7 @@ import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
 import { changeText } from './changes.ts';
 import { writeLines } from './figures.ts';
-import { briefOf, changesFileText, gapLines } from './firstScreen.ts';
+import { briefOf, changesFileUse, gapLines } from './firstScreen.ts';
 import { gridSection } from './grid.ts';
 import {
   claimList,
@@ -77,9 +77,10 @@ export function casePage(report: CaseReport): string {
 function changeSection(report: CaseReport): Content {
   if (report.changes === undefined) return false;
   const { proposed, trial: [heads, ...rows] = [], remarks, file } = report.changes;
+  const use = changesFileUse(report);
   return html`<section class="changes"><h2>What to change</h2><ul>${proposed.map((each) => html`<li>${changeText(each)}</li>`)}</ul>
     ${heads && table('The trial', heads, rows)}${remarks.map((remark) => html`<p>${remark}</p>`)}
-    ${file !== undefined && html`<p>${changesFileText(report)} (<a href="${file}">open it</a>)</p>`}</section>`;
+    ${file && folded(file.name, html`<pre>${file.text}</pre>`)}${use && command(use)}</section>`;
 }
 
 function propertySection(report: CaseReport): Markup {

@@ -27,8 +27,8 @@ import { subjectNames } from '../../properties/questions/index.ts';
 import { version as kit } from '../version.ts';
 import { type Changes, changesSchema } from './changes.ts';
 import type {
-  CaseDescription,
   CaseKind,
+  DescribedCase,
   ListedFault,
   ListedProperty,
   OpenCaseTarget,
@@ -36,13 +36,6 @@ import type {
   TimelineEntry,
 } from './kind.ts';
 import { evidenceSchema, historyName, proofSchema, summarySchema, totalsSchema } from './summarySchema.ts';
-
-/** A case as reports need it. */
-export interface DescribedCase extends CaseDescription {
-  readonly size: number;
-  /** The content of its file. */
-  readonly fixture: unknown;
-}
 
 /** A search as plain JSON, in the same form for every kind of target. A shard stores it, and reports are made from it. */
 export interface CaseRecord {

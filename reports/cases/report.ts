@@ -23,10 +23,10 @@ import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
 import { caseHeadline, harmOf, isPartial } from './headline.ts';
 import { incidentsIn, writesLostIn } from './incidents.ts';
-import type { CaseKind } from './kind.ts';
+import type { CaseKind, DescribedCase } from './kind.ts';
 import { outOfTimeText } from './outOfTime.ts';
 import { inOwnWords } from './ownWords.ts';
-import type { CaseRecord, DescribedCase } from './record.ts';
+import type { CaseRecord } from './record.ts';
 
 /** Where a report goes, and whether its search has ended. */
 export interface CaseSetting {

@@ -4,7 +4,7 @@ import { alignedTable, fittedTable } from '../formats/alignedTable.ts';
 import { LONGEST_TEXT, plain } from '../text.ts';
 import { wrapped } from '../wrapping.ts';
 import { changeText } from './changes.ts';
-import { briefOf, changesFileText, gapLines } from './firstScreen.ts';
+import { briefOf, changesFileUse, gapLines } from './firstScreen.ts';
 import { incidentTables } from './incidents.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { findingText, listTexts, noteText, propertyTable } from './text.ts';
@@ -45,9 +45,9 @@ function changeTexts(report: CaseReport, layout: Layout): readonly string[] {
   if (report.changes === undefined) return [];
   const { proposed, trial: [heads, ...rows] = [], remarks } = report.changes;
   const items = (lines: readonly string[]): string[] => lines.map((line) => paragraph(line, layout, 2));
-  const file = changesFileText(report);
+  const file = changesFileUse(report);
   const list = [heading('What to change', layout), ...items(proposed.map(changeText))];
-  const after = items([...remarks, ...(file === undefined ? [] : [file])]);
+  const after = [...items(remarks), ...(file ? [...items([file.purpose]), `  ${plain(file.line, LONGEST_TEXT)}`] : [])];
   const blocks =
     heads === undefined ? [[...list, ...after]] : [list, [fittedTable(heads, rows, layout.columns)], after];
   return blocks.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));

@@ -9,7 +9,7 @@ import { subjectExtent } from '../subjects.ts';
 import { codeBlock, LONGEST_TEXT, markdown, markdownTable, plain } from '../text.ts';
 import { changeText } from './changes.ts';
 import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
-import { changesFileText } from './firstScreen.ts';
+import { changesFileUse } from './firstScreen.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
 import { incidentTables, type Table } from './incidents.ts';
 import type { CaseDescription, ListedProperty } from './kind.ts';
@@ -211,10 +211,11 @@ export function noteText({ heading, failure, command }: ReportedFinding): string
 
 function changeBlocks(report: CaseReport): readonly string[] {
   const { proposed = [], trial: [heads, ...rows] = [], remarks = [] } = report.changes ?? {};
-  const file = changesFileText(report);
+  const file = changesFileUse(report);
   return [
-    ...listBlocks('What to change', [...proposed.map(changeText), ...remarks, ...(file === undefined ? [] : [file])]),
+    ...listBlocks('What to change', [...proposed.map(changeText), ...remarks]),
     ...(heads === undefined ? [] : [tableMarkdown([heads, rows])]),
+    ...(file === undefined ? [] : [markdown(file.purpose), codeBlock('sh', [file.line])]),
   ];
 }
 

@@ -8,6 +8,7 @@ import { targetFile } from '../namedTarget.ts';
 import { printedReport } from '../report.ts';
 import { plain } from '../text.ts';
 import { type CheckView, type FindingView, type ReportView, type TraceView, verdictTones } from '../view.ts';
+import { includedChangeFiles } from './changes.ts';
 import { type HistoryPlaces, historiesIn } from './histories.ts';
 import { caseJson } from './json.ts';
 import { casePage } from './page.ts';
@@ -51,6 +52,7 @@ export function writeCaseReport(
   more: FolderContent = new Map(),
   histories: HistoryPlaces = historiesIn(report.out, report.record.histories),
 ): void {
+  const changesFile = report.changes?.file;
   const files = new Map([
     ['report.json', jsonText(caseJson(report))],
     ['report.md', caseMarkdown(report)],
@@ -64,6 +66,7 @@ export function writeCaseReport(
         ? [[`${each.folder}/${LOST_FILE}`, each.scenario.proof.lost.map((id) => `${plain(id)}\n`).join('')] as const]
         : []),
     ]),
+    ...(changesFile ? [[changesFile.name, changesFile.text] as const] : []),
     ...more,
   ]);
   // The next run replaces the histories, but keeps the folders of findings.
@@ -71,7 +74,9 @@ export function writeCaseReport(
     const path = status === 'violation' && proof && histories.get(proof.file);
     return path ? [[`${folder}/history.jsonl${path.endsWith('.gz') ? '.gz' : ''}`, path] as const] : [];
   });
-  const linked = [...histories, ...ofFindings].map(([name, path]) => [name, realpathSync(path)] as const);
+  const linked = [...histories, ...ofFindings, ...includedChangeFiles(report.record.target, report.out)].map(
+    ([name, path]) => [name, realpathSync(path)] as const,
+  );
   replaceReport(report.out, files, report.complete, new Map(linked));
 }
 

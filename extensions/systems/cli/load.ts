@@ -13,6 +13,7 @@ import { readTextFile } from '../../../fixtures/fileForm.ts';
 import { noteSecrets, redact } from '../../host/processes/secrets.ts';
 import { isStoreFile } from '../commands/names.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
+import type { ComposeSystem } from '../compose/open.ts';
 import { stdioSystem } from '../drivers/stdio/open.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 
@@ -25,6 +26,8 @@ export interface LoadedDriver {
   readonly functionName?: string;
   /** How many systems may be open at once, if that is known before one is open. */
   readonly jobs?: number;
+  /** What a compose file has shown of itself. */
+  readonly seen?: ComposeSystem['seen'];
 }
 
 function loadProgram(command: string): LoadedDriver {
@@ -37,7 +40,13 @@ async function loadYaml(name: string): Promise<LoadedDriver> {
   if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
   const { loadCompose } = await import('../compose/open.ts');
   const open = await loadCompose(name);
-  return { open, backups: await open.backups?.(), source: namedFiles(name)[0] ?? name, jobs: open.jobs };
+  return {
+    open,
+    backups: await open.backups?.(),
+    source: namedFiles(name)[0] ?? name,
+    jobs: open.jobs,
+    seen: open.seen,
+  };
 }
 
 function throwRedacted(error: unknown): never {

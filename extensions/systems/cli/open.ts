@@ -5,12 +5,13 @@
 
 import { UsageError } from '../../../cli/errors.ts';
 import type { OpenOptions } from '../../../reports/cases/kind.ts';
+import { durations } from '../../host/durations.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
 import { type SearchedSystem, unopened } from '../runner/failedOpen.ts';
 import { openTarget } from '../runner/jointTarget.ts';
 import { SelectionError } from '../runner/plan.ts';
 import { faults } from '../stores/faults/index.ts';
-import { loadDriver } from './load.ts';
+import { type LoadedDriver, loadDriver } from './load.ts';
 
 /** The optional faults that steps name, wherever in the scenarios they stand. */
 function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined {
@@ -21,13 +22,41 @@ function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined
   return named.length > 0 ? named.map(({ name }) => name) : undefined;
 }
 
+/** What the trial of a change takes over from the search. */
+interface Limits extends Pick<OpenOptions, 'nemesis'> {
+  readonly signal: AbortSignal | undefined;
+  readonly endMs: number;
+}
+
+/** Lets a target say what to change. The code for that is loaded only when it is asked. */
+function offeringChanges(
+  target: SearchedSystem,
+  seen: LoadedDriver['seen'],
+  { nemesis, signal, endMs }: Limits,
+): SearchedSystem {
+  const closeTarget = target.close?.bind(target);
+  let trying: Promise<unknown> = Promise.resolve();
+  const changesAfter: SearchedSystem['changesAfter'] = async (record, request) => {
+    const changes = await import('../changes/changes.ts');
+    const lastMs = Number.isFinite(endMs) ? endMs : performance.now() + durations.changes.trialsMs;
+    const isOver = (): boolean => signal?.aborted === true || performance.now() > lastMs;
+    const named = (name: string | undefined) =>
+      target.goals?.flatMap(({ cases }) => cases).find((each) => each.name === name)?.scenario;
+    const asking = changes.changesAfter(record, seen?.first, { ...request, nemesis, isOver, named });
+    trying = asking;
+    return asking;
+  };
+  // After an interrupt, the cluster of a trial is still being removed.
+  return Object.assign(target, { changesAfter, close: () => Promise.allSettled([trying]).then(closeTarget) });
+}
+
 /**
  * Loads a driver and opens its first system.
  * @throws TargetError if that cannot be opened, and the command has no verdict in which to say so.
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
-  const { open: plain, backups, source, jobs } = await loadDriver(name);
+  const { open: plain, backups, source, jobs, seen } = await loadDriver(name);
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());
@@ -44,7 +73,8 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
     firstSystems: usesAllJobs ? Math.min(options.jobs ?? jobs, jobs) : 1,
     isOver,
   };
-  return openTarget(open, backups, chosen, options.cases).catch((error: unknown) => {
+  const withChanges = (target: SearchedSystem) => offeringChanges(target, seen, { nemesis, signal, endMs });
+  return openTarget(open, backups, chosen, options.cases).then(withChanges, (error: unknown) => {
     if (error instanceof SelectionError) throw new UsageError(error.message);
     if (purpose === 'search' || purpose === 'replay') return unopened(error);
     throw error;

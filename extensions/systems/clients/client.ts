@@ -4,6 +4,7 @@
  */
 
 import type { Replicated } from '../stores/driver/store.ts';
+import type { Settings } from './settings/tuning.ts';
 
 /** A port on 127.0.0.1, or `host:port`. MySQL and PostgreSQL also take the absolute path of a socket. */
 export type Address = number | string;
@@ -61,6 +62,8 @@ export interface Client {
   catchUp?(): Promise<CatchUp>;
   /** Whether this node says that it takes writes as a primary. Rejects if it does not answer. */
   leads(node: string): Promise<boolean>;
+  /** The settings of a node that decide loss and downtime, as its server tells them. */
+  settingsOf?(node: string): Promise<Settings>;
   /** Drops all connections. */
   close(): Promise<void>;
 }

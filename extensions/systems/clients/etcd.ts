@@ -19,6 +19,7 @@ import { adopted } from './lifetime.ts';
 import type { Launch, Protocol, Site } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
+import { etcdTuning } from './settings/etcd.ts';
 
 const library = optionalLibrary('etcd3', async () => await import('etcd3'));
 
@@ -215,6 +216,7 @@ export const etcd: Protocol<Isolation> = {
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, LEVELS),
   switchover: etcdSwitchover,
+  tuning: etcdTuning,
   recognition: {
     servers: /etcd/,
     dataFrom: ['--data-dir', '-data-dir', 'ETCD_DATA_DIR', /^data-dir:[ \t]*["']?([^\s"']+)/m],

@@ -27,6 +27,7 @@ import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
+import { mongodbTuning } from './settings/mongodb.ts';
 
 const library = optionalLibrary('mongodb@6', async () => await import('mongodb'));
 
@@ -300,6 +301,7 @@ export const mongodb: Protocol<Concerns & Isolation> = {
     readConcern: optional("For mongodb: the level of the application's reads.", oneOf(readConcerns)),
   } satisfies Members<Concerns & Isolation>,
   switchover: mongodbSwitchover,
+  tuning: mongodbTuning,
   recognition: {
     servers: /mongo/,
     starts: /\bmongod\b(?!:)/,

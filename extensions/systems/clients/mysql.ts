@@ -14,6 +14,8 @@ import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { MYSQL_SETTINGS, mysqlTuning } from './settings/mysql.ts';
+import { settingsIn } from './settings/tuning.ts';
 import {
   type Dialect,
   prepareSql,
@@ -166,6 +168,7 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
   return adopted<SqlClient>(options, {
     prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
     catchUp: () => galeraCatchUp(options.nodes, quotedDatabase, galera),
+    settingsOf: async (node) => settingsIn((await dialect.read(node, MYSQL_SETTINGS)).rows),
     leads,
     query: async (server, statement, values) => (await dialect.read(server, statement, values)).rows,
     async close() {
@@ -207,6 +210,7 @@ export const mysql: Protocol<Isolation> = {
   leadership: 'primary',
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
+  tuning: mysqlTuning,
   recognition: {
     servers: /mysql|mariadb|percona|galera|tikv/,
     starts: /\b(mysqld(?!ump)|mariadbd|galera_new_cluster|tikv)/,

@@ -16,6 +16,8 @@ import { postgresSwitchover } from './postgresSwitchover.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
+import { isPatroni, POSTGRES_SETTINGS, postgresTuning } from './settings/postgres.ts';
+import { settingsIn } from './settings/tuning.ts';
 import {
   type Dialect,
   prepareSql,
@@ -113,6 +115,7 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
     prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
     leads,
     catchUp: () => postgresCatchUp(query, selfDeclaredLeader(options.nodes, leads)),
+    settingsOf: (node) => query(node, POSTGRES_SETTINGS).then(settingsIn),
     query,
     async close() {
       forWrites.close();
@@ -125,9 +128,6 @@ const FAILOVER = /patroni|repmgr|spilo|stolon|pg_auto/i;
 /** Patroni's settings in YAML, where the key stands within a few lines below `superuser`. */
 const ofSuperuser = (key: string) =>
   new RegExp(String.raw`^[ \t]*superuser:[ \t]*\r?\n(?:.*\r?\n)??[ \t]+${key}:[ \t]*["']?([^\s"']+)`, 'm');
-
-const isPatroni = (service: ServiceView): boolean =>
-  service.mentions(/patroni|spilo/i) || service.isLabelled(/patroni/) || service.says(/\bpatroni\b/);
 
 function guess(nodes: readonly ServiceView[]): Guesses {
   const members = nodes.filter((node) => node.mentions(FAILOVER) || node.isLabelled(FAILOVER) || isPatroni(node));
@@ -149,6 +149,7 @@ export const postgres: Protocol<Isolation> = {
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
   switchover: postgresSwitchover,
+  tuning: postgresTuning,
   recognition: {
     servers: /postgres|patroni|spilo|timescale|postgis|pgvector/,
     starts: /(^|exec |gosu \w+ |-c ["']?|[;&|\n][ \t]*|bin\/)postgres\b|pg_ctl|pg_autoctl|patroni\b|pg_basebackup/,

@@ -9,6 +9,7 @@ import type { Library } from '../../host/library.ts';
 import type { Running } from '../../host/processes/output.ts';
 import type { Client, ClientOptions } from './client.ts';
 import type { Recognition, ServiceView } from './recognition.ts';
+import type { Tuning } from './settings/tuning.ts';
 
 /** The options for a client, with the keys of the block that are its own. */
 export type Opening<Settings> = ClientOptions & { readonly database?: string | undefined } & Settings;
@@ -56,6 +57,8 @@ export interface Protocol<Settings extends object = object> {
   /** The schemas of `Settings`. A key with "password" in its name is kept out of reports. */
   readonly keys?: AnyMembers;
   readonly recognition: Recognition;
+  /** The settings that decide loss and downtime. */
+  readonly tuning?: Tuning;
   /** The services that the application asks for the leader: the key that lists them, and their usual port. */
   readonly locators?: { readonly key: string; readonly port: number; readonly portFrom: readonly (string | RegExp)[] };
   /** What the schemas cannot say against the settings of a cluster with so many nodes. */

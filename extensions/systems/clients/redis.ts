@@ -24,6 +24,7 @@ import { redisSwitchover } from './redisSwitchover.ts';
 import { type FindLeader, leaderFinder, type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
 import { awaitDiscovery } from './sentinelDiscovery.ts';
+import { redisSettings, redisTuning } from './settings/redis.ts';
 
 const library = optionalLibrary('ioredis', async () => await import('ioredis'));
 
@@ -220,6 +221,7 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
       return { ...operationsOn(options, routes, forWrites, forReads), serverVersion };
     },
     catchUp: () => redisCatchUp(nodes, command, selfDeclaredLeader(nodes, leads)),
+    settingsOf: (node) => redisSettings((name) => command(node, 'CONFIG', 'GET', name)),
     leads,
     command,
     async close() {
@@ -270,6 +272,7 @@ export const redis: Protocol<Settings> = {
   } satisfies Members<Settings>,
   locators: { key: 'sentinels', port: 26_379, portFrom: ['--port', 'REDIS_SENTINEL_PORT_NUMBER', directive('port')] },
   switchover: redisSwitchover,
+  tuning: redisTuning,
   recognition: {
     servers: /redis|valkey|keydb/,
     starts: /(redis|redis-stack|valkey|keydb)-server/,

@@ -16,6 +16,7 @@ import { Connections } from './connections.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
 import { connectorFor, isRedisRefusal, isSharded, redis } from './redis.ts';
+import { redisSettings, redisTuning } from './settings/redis.ts';
 
 /**
  * The data lies in one slot of every 64. Each move of that many slots then carries some, and a slot has many keys, as in
@@ -173,6 +174,8 @@ export async function redisClusterClient(options: RedisClusterOptions): Promise<
         serverVersion: valkey === undefined ? `Redis ${/^redis_version:(\S+)/m.exec(info)?.[1]}` : `Valkey ${valkey}`,
       };
     },
+    settingsOf: (node) =>
+      redisSettings((name) => forReads.use(node, (connection) => connection.call('CONFIG', 'GET', name))),
     leads: async (node) => /^role:master/m.test(await ask(node, 'INFO', 'replication')),
     async close() {
       forWrites.close();
@@ -191,6 +194,7 @@ export const redisCluster: Protocol<Pick<RedisClusterOptions, 'wait'>> = {
   leadership: 'none',
   isSharded: true,
   keys: Object.fromEntries(Object.entries(redis.keys ?? {}).filter(([key]) => key === 'wait')),
+  tuning: redisTuning,
   recognition: {
     ...ofAnyServer,
     isOwn: isSharded,

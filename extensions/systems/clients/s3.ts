@@ -18,6 +18,7 @@ import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor } from './routing.ts';
 import { type Fetched, KeyObjects, type Listed } from './s3Keys.ts';
+import { s3Tuning } from './settings/s3.ts';
 
 const IDS = 'ids/';
 const KEYS = 'keys/';
@@ -192,6 +193,7 @@ export const s3: Protocol<Settings> = {
     bucket: optional('For s3; `tabletproof` when absent.', text(200, 1)),
     region: optional('For s3; `us-east-1` when absent.', text(200, 1)),
   } satisfies Members<Settings>,
+  tuning: s3Tuning,
   recognition: {
     servers: /minio|seaweedfs|^weed$/,
     portFrom: ['MINIO_API_PORT_NUMBER'],

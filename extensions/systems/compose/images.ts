@@ -38,6 +38,12 @@ const dockerfile = fileURLToPath(new URL('./tools.Dockerfile', import.meta.url))
 const inspect = (engine: Engine, image: string) =>
   persistently(() => engine.docker.getImage(image).inspect()).catch(accepting(404));
 
+/** What a container of this image runs, unless its service says otherwise. */
+export async function startOfImage(engine: Engine, image: string) {
+  const { Entrypoint, Cmd } = (await inspect(engine, image))?.Config ?? {};
+  return { entrypoint: [Entrypoint ?? []].flat(), command: [Cmd ?? []].flat() };
+}
+
 function failing(what: string): (error: unknown) => never {
   return (error) => {
     throw new TargetError('unable', withoutPasswords(`${what}: ${messageOf(error)}`));

@@ -9,7 +9,9 @@ import { expectLocalEngine } from '../../host/containers/connection.ts';
 import { Engine } from '../../host/containers/engine.ts';
 import { durations } from '../../host/durations.ts';
 import { Scope } from '../../host/processes/scope.ts';
+import type { Client } from '../clients/client.ts';
 import type { OpenClient } from '../clients/protocol.ts';
+import type { Settings } from '../clients/settings/tuning.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
@@ -150,7 +152,33 @@ async function clientFor(stack: Stack, roles: Roles, operator: ComposeOperator) 
   return { opened, operations: isFixed ? { ...withoutLeader, fixedLeader: roles.leader } : operations };
 }
 
-async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
+/** What the first copy of a cluster has shown of itself, before any fault. */
+export interface FirstCopy {
+  readonly blueprint: Blueprint;
+  /** By node. A server that does not tell its settings has none. */
+  readonly settings: ReadonlyMap<string, Settings>;
+  /** The fixed leader. */
+  readonly leader?: string | undefined;
+  readonly quorum?: number | undefined;
+}
+
+/** The function that opens copies of a cluster. */
+export type ComposeSystem = OpenSystem<ComposeDriver> & {
+  /** How many copies may run at once. */
+  readonly jobs: number;
+  /** Has `first` once a copy has come up. */
+  readonly seen: { first?: FirstCopy };
+};
+
+async function settingsOf({ nodeEndpoints }: Cluster, client: Client): Promise<FirstCopy['settings']> {
+  const told = nodeEndpoints.map(async ({ name }) => {
+    const settings = await client.settingsOf?.(name).catch(() => undefined);
+    return [name, settings ?? {}] as const;
+  });
+  return new Map(await Promise.all(told));
+}
+
+async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Promise<ComposeDriver> {
   const { cluster, storage } = blueprint;
   Scope.host()?.leave('containers');
   const stack = new Stack(blueprint);
@@ -166,6 +194,7 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
   const { opened, operations } = await clientFor(stack, roles, operator);
   if (cluster.block.leader === ANY_NODE) await expectJoined(stack, operations);
 
+  seen.first ??= { blueprint, settings: await settingsOf(cluster, opened.client), leader: roles.leader, quorum };
   const catchUp = await catchUpOf(cluster, opened.client);
   const faults = faultsOn(stack);
   const settling = settlingOf(cluster);
@@ -198,18 +227,20 @@ async function openCopy(blueprint: Blueprint): Promise<ComposeDriver> {
 }
 
 /**
- * Reads compose files, and gets the engine and the images ready. The result also says how many copies may run at once.
+ * Reads compose files, and gets the engine and the images ready.
  *
  * @throws DataError if the files are wrong or unsafe.
  * @throws TargetError if Compose, the engine, an image or a library is missing.
  */
-export async function loadCompose(target: string): Promise<OpenSystem<ComposeDriver> & { readonly jobs: number }> {
+export async function loadCompose(target: string): Promise<ComposeSystem> {
   const cluster = clusterIn(await readComposeFiles(target));
   const layout = layoutOf(cluster);
   if (layout !== undefined) expectOrdinaryMounts(layout.cluster);
   const blueprint = await blueprintOf(cluster);
   const backups = layout && backupService(await blueprintOf(layout.cluster, blueprint), layout);
-  return Object.assign(() => openCopy(blueprint).catch(asTargetError), {
+  const seen = {};
+  return Object.assign(() => openCopy(blueprint, seen).catch(asTargetError), {
+    seen,
     jobs: jobsOf(blueprint),
     backups: async () => backups,
   });

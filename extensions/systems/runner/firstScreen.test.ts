@@ -54,6 +54,7 @@ test('a green verdict fits on one screen, and the rest is folded', { tags: 'long
   const record = await recordOf(() => memoryCluster('fixed leader'), {});
   const lines = screenOf(record).split('\n');
   expect(lines[0]).toMatch(/^Conforms/);
+  expect(lines.length).toBeLessThan(40);
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
   expect(screenOf(record, true)).toContain('What the histories show');
   const page = casePage(reportOf(record));

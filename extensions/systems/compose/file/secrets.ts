@@ -38,9 +38,14 @@ export function notePassword(password: string): void {
   else secret(password);
 }
 
+/** The passwords in a command or a variable. */
+export function passwordsOfCommand(command: string | readonly string[]): readonly string[] {
+  return [...passwordsIn([command].flat().join(' ')), ...passwordsInCommand(command)];
+}
+
 /** Notes the passwords in a command or a variable. */
 export function notePasswordsIn(command: string | readonly string[]): void {
-  [...passwordsIn([command].flat().join(' ')), ...passwordsInCommand(command)].forEach(notePassword);
+  passwordsOfCommand(command).forEach(notePassword);
 }
 
 /** Compose puts the variables of its environment and of the file `.env` into commands, where no name marks them. */

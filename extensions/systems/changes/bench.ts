@@ -1,0 +1,68 @@
+/** Repeats single scenarios on a system outside any search, and then measures its price. */
+
+import type { Incident } from '../../../engine/search/index.ts';
+import { validated } from '../drivers/validate.ts';
+import type { SystemFailure } from '../runner/outcome.ts';
+import { SystemTarget, type TargetOptions } from '../runner/target.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import type { Store } from '../stores/driver/store.ts';
+
+/** What one repeat has shown. */
+export interface Repeat {
+  readonly violations: readonly SystemFailure[];
+  readonly rows: readonly Incident[];
+  /** Why it did not come to its end. */
+  readonly obstacle?: string | undefined;
+}
+
+function isStore(driver: object): driver is Store {
+  return 'write' in driver && 'nodes' in driver;
+}
+
+/** One system at a time. A repeat that fails leaves a new one to the next. */
+export class Bench {
+  private constructor(
+    private readonly target: SystemTarget,
+    private readonly latest: { driver?: unknown },
+    private readonly isOver: () => boolean,
+  ) {}
+
+  /** @throws TargetError if the system does not start. */
+  static async open(open: (size?: number) => unknown, options: TargetOptions): Promise<Bench> {
+    const latest: { driver?: unknown } = {};
+    const noting = async (...size: [number?]): Promise<unknown> => {
+      latest.driver = await open(...size);
+      return latest.driver;
+    };
+    return new Bench(await SystemTarget.open(noting, { ...options, jobs: 1 }), latest, options.isOver ?? (() => false));
+  }
+
+  /** The fixed scenario of this name, if this system has one. */
+  named(name: string | undefined): SystemScenario | undefined {
+    const cases = this.target.goals.flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : []));
+    return cases.find((each) => each.name === name)?.scenario;
+  }
+
+  /** @throws TargetError if the system breaks off. */
+  async repeat(scenario: SystemScenario): Promise<Repeat> {
+    const { target, isOver } = this;
+    if (!target.canRun(scenario)) return { violations: [], rows: [], obstacle: 'the system lacks one of its faults' };
+    const run = await target.run(scenario, { purpose: 'search', isMeasurement: true, isOver });
+    const violations = target.check(scenario, run).failures.filter(({ isNote }) => !isNote);
+    return { violations, rows: run.account?.summary.totals.incidents ?? [], obstacle: run.obstacle };
+  }
+
+  /** The store with all its nodes up, for work that no scenario follows. Undefined for a backup job. */
+  async store(): Promise<Store | undefined> {
+    const system = this.target.goals[0]?.cases[0]?.scenario.system;
+    if (system === undefined || !isStore(validated(this.latest.driver).driver)) return undefined;
+    // A scenario without steps replaces a system that has failed, and waits until all nodes serve.
+    const { violations, obstacle } = await this.repeat({ system, steps: [] });
+    const { driver } = validated(this.latest.driver);
+    return violations.length === 0 && obstacle === undefined && isStore(driver) ? driver : undefined;
+  }
+
+  close(): Promise<void> {
+    return this.target.close();
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Compares two stores after a search on each. Whatever the searches suggest as a difference is repeated on new systems of
+ * both, in turns, and is dropped as soon as their results overlap.
+ */
+
+import { TargetError } from '../../../adapters/adapter.ts';
+import type { Incident } from '../../../engine/search/index.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
+import { costIn, incidentsIn } from '../../../reports/cases/incidents.ts';
+import type { CaseRecord } from '../../../reports/cases/record.ts';
+import { systemFixture } from '../runner/fixture.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import type { Bench, Repeat } from './bench.ts';
+import { type Both, costsMore, exceeds, type Side, sides, worseSide } from './noise.ts';
+import { type Speed, speedOf } from './price.ts';
+
+/** A result that is as likely as its opposite falls to one side so often in one of a thousand comparisons. */
+export const ROUNDS = 5;
+
+/** A promise counts as broken by one side if its scenario has failed there in so many of the rounds, and never on the other. */
+const FAILURES = 3;
+
+/** A promise that the search has seen broken by one side only. */
+export interface OneSided {
+  readonly property: string;
+  readonly brokenBy: Side;
+  readonly scenario: SystemScenario;
+  /** How often its scenario has failed again. */
+  readonly failures: Record<Side, number>;
+  /** How often it has passed. */
+  readonly passes: Record<Side, number>;
+}
+
+/** A cell in which the two tables seem to differ. */
+export interface CellDifference {
+  readonly happened: string;
+  readonly column: string;
+  readonly worse: Side;
+  /** The name of the scenario that has shown the worse cost. */
+  readonly scenario: string;
+  readonly repeats: Both<(Incident | undefined)[]>;
+}
+
+/** What the repeats have shown. */
+export interface Differences {
+  readonly promises: readonly OneSided[];
+  /** Those that all rounds have shown. */
+  readonly cells: readonly CellDifference[];
+  readonly speeds: Both<readonly Speed[]>;
+  /** The side that is slower, by each figure. */
+  readonly slower: Readonly<Partial<Record<keyof Speed, Side | undefined>>>;
+  /** Why the rounds have ended early. */
+  readonly obstacle?: string | undefined;
+}
+
+/** What the repeats need of a bench. */
+export type Repeater = Pick<Bench, 'named' | 'repeat' | 'store' | 'close'>;
+
+/** How the repeats are run. */
+export interface RepeatOptions {
+  open(side: Side): Promise<Repeater>;
+  isOver(): boolean;
+  onStep(text: string): void;
+}
+
+const otherThan = (side: Side): Side => (side === 'base' ? 'target' : 'base');
+
+/** Whether the repeats show that only one side breaks a promise. */
+export function isConfirmed({ brokenBy, failures, passes }: OneSided): boolean {
+  const other = otherThan(brokenBy);
+  return failures[brokenBy] >= FAILURES && failures[other] === 0 && passes[other] === ROUNDS;
+}
+
+/** Whether the other side has broken the promise too. */
+export function isShared({ brokenBy, failures }: OneSided): boolean {
+  return failures[otherThan(brokenBy)] > 0;
+}
+
+function violationsOf({ result }: CaseRecord) {
+  return result.findings.filter(({ status }) => status === 'violation');
+}
+
+function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
+  const all = sides.flatMap((brokenBy) => {
+    const other = records[otherThan(brokenBy)];
+    const broken = violationsOf(other).flatMap(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks]);
+    const promised = other.properties.map(({ id }) => id).filter((id) => !broken.includes(id));
+    return violationsOf(records[brokenBy]).flatMap(({ failure: { property }, scenario }) => {
+      const stored = systemFixture.check(scenario.fixture);
+      if (!promised.includes(property) || !('value' in stored)) return [];
+      const counts = { failures: { base: 0, target: 0 }, passes: { base: 0, target: 0 } };
+      return { property, brokenBy, scenario: stored.value.scenario, ...counts };
+    });
+  });
+  return distinctBy(all, ({ property }) => property);
+}
+
+function sideThatCostsMore(rows: Both<readonly (Incident | undefined)[]>, column: string): Side | undefined {
+  return worseSide(rows, (one, other) => costsMore(one && costIn(one, column), other && costIn(other, column)));
+}
+
+function seemingDifferences(records: Both<CaseRecord>): readonly CellDifference[] {
+  const ofTarget = incidentsIn(records.target);
+  return incidentsIn(records.base).flatMap((base) => {
+    const { happened } = base;
+    const rows = { base, target: ofTarget.find((each) => each.happened === happened) };
+    return base.costs.flatMap(({ column }) => {
+      const worse = sideThatCostsMore({ base: [rows.base], target: [rows.target] }, column);
+      const scenario = worse && rows[worse]?.scenario;
+      return worse && scenario !== undefined
+        ? { happened, column, worse, scenario, repeats: { base: [], target: [] } }
+        : [];
+    });
+  });
+}
+
+function slowerIn(speeds: Both<readonly Speed[]>): Differences['slower'] {
+  return {
+    latencyMs: worseSide(speeds, (one, other) => exceeds(one.latencyMs, other.latencyMs)),
+    perSecond: worseSide(speeds, (one, other) => exceeds(other.perSecond, one.perSecond)),
+  };
+}
+
+/** Plays each fixed scenario once, also where a cell and a promise both need it. */
+async function repeatAll(cells: readonly CellDifference[], promises: readonly OneSided[], side: Side, bench: Repeater) {
+  const played = new Map<unknown, Repeat>();
+  async function repeatOf(scenario: SystemScenario): Promise<Repeat> {
+    const key = scenario.name ?? scenario;
+    const repeat = played.get(key) ?? (await bench.repeat(scenario));
+    played.set(key, repeat);
+    return repeat;
+  }
+  for (const { property, scenario, failures, passes } of promises) {
+    const { violations, obstacle } = await repeatOf(scenario);
+    if (violations.some((each) => each.property === property)) failures[side] += 1;
+    else if (violations.length === 0 && obstacle === undefined) passes[side] += 1;
+  }
+  for (const { scenario: name, happened, repeats } of cells) {
+    const scenario = bench.named(name);
+    const rows = scenario === undefined ? [] : (await repeatOf(scenario)).rows;
+    repeats[side].push(rows.find((row) => row.happened === happened));
+  }
+}
+
+/** The two stores never run at once, since they would slow each other down, and may have the same fixed addresses. */
+export async function differencesOf(records: Both<CaseRecord>, options: RepeatOptions): Promise<Differences> {
+  const promises = oneSidedIn(records);
+  const speeds: Both<Speed[]> = { base: [], target: [] };
+  let cells = seemingDifferences(records);
+  const isSpeedOpen = (): boolean => Object.values(slowerIn(speeds)).some(Boolean);
+
+  async function play(side: Side, measuresSpeed: boolean): Promise<void> {
+    const open = promises.filter((each) => !isShared(each) && each.failures[side] < FAILURES);
+    if (open.length + cells.length === 0 && !measuresSpeed) return;
+    const bench = await options.open(side);
+    try {
+      await repeatAll(cells, open, side, bench);
+      const store = measuresSpeed ? await bench.store() : undefined;
+      const speed = store && (await speedOf(store));
+      if (speed) speeds[side].push(speed);
+    } finally {
+      await bench.close();
+    }
+  }
+
+  try {
+    for (let round = 1; round <= ROUNDS; round += 1) {
+      const measuresSpeed = round === 1 || isSpeedOpen();
+      for (const side of sides) {
+        options.onStep(`repeating what seems to differ on the ${side}, round ${round} of at most ${ROUNDS}`);
+        await play(side, measuresSpeed);
+        if (options.isOver()) throw new TargetError('unable', 'the time was over (see --time)');
+      }
+      cells = cells.filter(({ repeats, column, worse }) => sideThatCostsMore(repeats, column) === worse);
+    }
+  } catch (error) {
+    if (!(error instanceof TargetError)) throw error;
+    return { promises, cells: [], speeds, slower: {}, obstacle: `the repeats did not end: ${error.message}` };
+  }
+  const isComplete = sides.every((side) => speeds[side].length === ROUNDS);
+  return { promises, cells, speeds, slower: isComplete ? slowerIn(speeds) : {} };
+}

@@ -1,0 +1,129 @@
+/** Finds in the result of a search what a change should end, and the scenario with which each harm can be repeated. */
+
+import type { CaseFinding, FaultBand, Incident } from '../../../engine/search/index.ts';
+import { distinctBy } from '../../../model/util/lists.ts';
+import { figure } from '../../../reports/cases/figures.ts';
+import { harmOf } from '../../../reports/cases/headline.ts';
+import { costIn, incidentsIn, WRITES_LOST, writesLostIn } from '../../../reports/cases/incidents.ts';
+import type { DescribedCase, Searched } from '../../../reports/cases/kind.ts';
+import type { Deployment, Weakness } from '../clients/settings/tuning.ts';
+import { systemFixture } from '../runner/fixture.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import { MACHINE_LOSS } from '../stores/driver/budget.ts';
+import { plain, replicated, sharded } from '../stores/kind.ts';
+
+/** A harmful row of the table, or a violation that no row shows. */
+export interface Harm {
+  /** Follows a word such as "lost", as `when all nodes lost power` does. */
+  readonly when: string;
+  /** What it has cost. */
+  readonly cost: string;
+  /** The kind of its violation. Absent for lost writes. */
+  readonly kind?: string;
+  readonly row?: Incident;
+  /** The fixed scenario that has shown it. */
+  readonly name: string | undefined;
+  /** The steps of its finding. */
+  readonly scenario?: SystemScenario | undefined;
+  readonly faults: readonly FaultBand[];
+}
+
+const ofKinds: Readonly<Record<string, Weakness>> = {
+  'acknowledged without a quorum': 'too few copies',
+  'too few copies': 'too few copies',
+  'machine loss beyond the budget': 'too few copies',
+  'node does not catch up': 'discarded log',
+  'stall beyond the budget': 'slow failover',
+  'stale read': 'stale reads',
+  'late read': 'stale reads',
+  'read goes back': 'stale reads',
+  'update lost': 'lost updates',
+};
+
+/** The kinds that a loss has, also where it has left no list of lost writes. */
+const LOSSES = [
+  'acknowledged write lost',
+  'write lost after it was read',
+  'deleted key is back',
+  'nothing can be read',
+];
+
+/** Whether a row shows a loss that no budget accepts. */
+export function hasUnacceptedLoss(row: Incident): boolean {
+  return writesLostIn(row) > 0 && !costIn(row, WRITES_LOST)?.isWithinBudget;
+}
+
+/** Those rows, unless the store has kept its promise of durability. */
+export function lossRowsIn(record: Searched): readonly Incident[] {
+  const isBroken = record.result.findings.some(
+    ({ status, failure }) => status === 'violation' && failure.property === 'DU-1',
+  );
+  return isBroken ? incidentsIn(record).filter(hasUnacceptedLoss) : [];
+}
+
+/** The faults at which a server ends by itself. The others end it by force, which its owner may well leave to an operator. */
+const ENDS_BY_ITSELF = ['disk-full', 'corruption'];
+
+/** Whether the lack of a restart policy has kept a server down. A file that keeps its promises is not blamed for a kill. */
+export function needsRestarts(record: Searched): boolean {
+  const violates = record.result.findings.some(({ status }) => status === 'violation');
+  return incidentsIn(record).some(
+    ({ costs, fault = '' }) =>
+      costs.some(({ needsRestart }) => needsRestart) && (violates || ENDS_BY_ITSELF.includes(fault)),
+  );
+}
+
+function harmOfFinding(finding: CaseFinding<DescribedCase>): Harm {
+  const { source, failure, scenario } = finding;
+  const stored = systemFixture.check(scenario.fixture);
+  const lost = scenario.proof?.lost?.length;
+  return {
+    when: source === undefined ? `in the steps of ${failure.property}` : `in "${source}"`,
+    cost: lost ? figure(lost) : harmOf(finding),
+    ...(!LOSSES.includes(failure.kind) && { kind: failure.kind }),
+    name: source,
+    scenario: 'value' in stored ? stored.value.scenario : undefined,
+    faults: scenario.proof?.plot.bands.filter(({ toMs }) => toMs >= (scenario.proof?.beganMs ?? 0)) ?? [],
+  };
+}
+
+/** A compose file may have a backup job too, whose findings bring their own advice. */
+function isOfStore({ scenario }: Harm): boolean {
+  return [plain, replicated, sharded].some(({ name }) => name === scenario?.system);
+}
+
+/** The gravest first, and one of each kind for a scenario. */
+export function harmsIn(record: Searched, hasFailover: boolean): readonly Harm[] {
+  const { findings, summaries = [] } = record.result;
+  const ofRows = lossRowsIn(record).flatMap((row): Harm | readonly Harm[] => {
+    const run = summaries.find(({ name, purpose }) => name === row.scenario && purpose === 'search');
+    // With a fixed leader, the loss of its machine breaks no promise.
+    if (run === undefined || (row.fault === MACHINE_LOSS && !hasFailover)) return [];
+    const cost = costIn(row, WRITES_LOST)?.text ?? '';
+    return { when: `when ${row.happened}`, cost, row, name: run.name, faults: run.plot.bands };
+  });
+  const ofFindings = findings
+    .filter(({ status }) => status === 'violation')
+    .map(harmOfFinding)
+    .filter(isOfStore);
+  return distinctBy([...ofRows, ...ofFindings], ({ name, when, kind }) => `${name ?? when} ${kind}`);
+}
+
+function wereAllDown(faults: readonly FaultBand[], nodes: number): boolean {
+  const stops = faults.filter(({ fault }) => fault !== 'partition' && fault !== 'freeze');
+  const downAt = (ms: number) => stops.filter(({ fromMs, toMs }) => fromMs <= ms && ms <= toMs);
+  return stops.some(({ fromMs }) => new Set(downAt(fromMs).map(({ node }) => node)).size >= nodes);
+}
+
+/**
+ * What may lie behind a harm, the likeliest first. Whether a failover loses a write is a matter of luck, so a setting
+ * that cannot help there is not tried: it might pass by chance.
+ */
+export function weaknessesOf({ kind, faults }: Harm, { nodes, hasFailover }: Deployment): readonly Weakness[] {
+  const known = Object.entries(ofKinds).flatMap(([each, weakness]) => (each === kind ? weakness : []));
+  if (known.length > 0) return known;
+  // A server may also fail to start on what it has not synced.
+  if (kind !== undefined) return faults.some(({ fault }) => fault === 'power') ? ['unsynced writes'] : [];
+  const isOfFailover = hasFailover && !wereAllDown(faults, nodes.length);
+  return isOfFailover ? ['too few copies'] : ['unsynced writes', 'too few copies'];
+}

@@ -1,0 +1,95 @@
+/** Writes changes as a compose file that is merged into the user's. */
+
+import { Document, isSeq } from 'yaml';
+import { isObject } from '../../../model/util/json.ts';
+import { shellWord } from '../../../reports/shellWord.ts';
+import type { Remedy } from '../clients/settings/tuning.ts';
+import { containersOf } from '../compose/file/block.ts';
+import { passwordsOfCommand } from '../compose/file/secrets.ts';
+import { viewOf } from '../compose/file/view.ts';
+import { withOptions } from './launch.ts';
+import type { Site } from './site.ts';
+
+type Keys = Readonly<Record<string, unknown>>;
+
+/** A remedy, or a change of the compose file itself. */
+export interface Proposal extends Remedy {
+  /** Keys of services, by node. */
+  readonly keys?: ReadonlyMap<string, Keys>;
+  /** The names of new volumes. */
+  readonly volumes?: readonly string[];
+}
+
+/** The service of a node. A service with replicas has several nodes. */
+export function serviceOf({ cluster: { files } }: Site, node: string): string {
+  const { project } = files;
+  return Object.keys(project.services).find((name) => containersOf(project, name).includes(node)) ?? node;
+}
+
+/** The nodes that a proposal changes. */
+export function nodesOf({ options, variables, keys }: Proposal): readonly string[] {
+  return [...new Set([options, variables, keys].flatMap((byNode) => [...(byNode?.keys() ?? [])]))];
+}
+
+function joined(one: Keys, other: Keys): Keys {
+  const both = Object.entries(other).map(([key, value]) => {
+    const before = one[key];
+    if (Array.isArray(before) && Array.isArray(value)) return [key, [...new Set([...before, ...value])]];
+    return [key, isObject(before) && isObject(value) ? joined(before, value) : value];
+  });
+  return { ...one, ...Object.fromEntries(both) };
+}
+
+/** Undefined if no merged file can give the server of this node an option. */
+function keysForOptions(site: Site, node: string, options: Keys): Keys | undefined {
+  const { protocol, project } = site.cluster;
+  const start = site.starts.get(node);
+  if (protocol.tuning === undefined || start === undefined) return undefined;
+  const { program, option, optionsVariable } = protocol.tuning;
+  const words = Object.entries(options).flatMap(([name, value]) => option(name, String(value)));
+  const view = viewOf(project, node);
+  const variable = start.written.command === undefined ? optionsVariable?.(view) : undefined;
+  if (variable === undefined) return withOptions(start, program, words);
+  const before = view.variables[variable] ?? '';
+  // The images split this variable at each blank, whatever its quotes.
+  if (passwordsOfCommand([before]).length > 0 || words.some((word) => word !== shellWord(word))) return undefined;
+  return { environment: { [variable]: [before.replaceAll('$', '$$$$'), ...words].join(' ').trim() } };
+}
+
+function keysOfNode(site: Site, node: string, proposals: readonly Proposal[]): Keys | undefined {
+  const merged = (pick: (proposal: Proposal) => Keys | undefined): Keys =>
+    proposals.reduce((all: Keys, each) => joined(all, pick(each) ?? {}), {});
+  const options = merged((each) => each.options?.get(node));
+  const environment = merged((each) => each.variables?.get(node));
+  const ofOptions = Object.keys(options).length === 0 ? {} : keysForOptions(site, node, options);
+  const others = joined(
+    merged((each) => each.keys?.get(node)),
+    Object.keys(environment).length === 0 ? {} : { environment },
+  );
+  return ofOptions && joined(ofOptions, others);
+}
+
+/** Whether a merged file can make this change, or at least let the kit's client act as the changed application would. */
+export function isMergeable(site: Site, proposal: Proposal): boolean {
+  const nodes = nodesOf(proposal);
+  if (nodes.length === 0) return proposal.block !== undefined;
+  return nodes.every((node) => keysOfNode(site, node, [proposal]) !== undefined);
+}
+
+/** @param comment the lines at its top. */
+export function saferFile(site: Site, proposals: readonly Proposal[], comment: readonly string[] = []): string {
+  const nodes = [...new Set(proposals.flatMap(nodesOf))];
+  const services = nodes.map((node) => [serviceOf(site, node), keysOfNode(site, node, proposals)] as const);
+  const volumes = proposals.flatMap((each) => each.volumes ?? []).map((name) => [name, {}]);
+  const block = proposals.flatMap((each) => Object.entries(each.block ?? {}));
+  const parts = Object.entries({ services, volumes, 'x-tabletproof': block }).filter(([, { length }]) => length > 0);
+  const content = Object.fromEntries(parts.map(([key, entries]) => [key, Object.fromEntries(entries)]));
+  const document = new Document(content, { aliasDuplicateObjects: false, compat: 'yaml-1.1' });
+  for (const [service] of services) {
+    // Compose would otherwise add this list to the user's.
+    const tmpfs = document.getIn(['services', service, 'tmpfs']);
+    if (isSeq(tmpfs)) tmpfs.tag = '!override';
+  }
+  document.commentBefore = comment.map((line) => ` ${line.replace(/\s+/g, ' ')}`).join('\n');
+  return document.toString({ lineWidth: 0 });
+}

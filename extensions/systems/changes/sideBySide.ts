@@ -1,0 +1,147 @@
+/** Puts the comparison of two stores into words: its verdict, and their tables side by side. */
+
+import type { Incident } from '../../../engine/search/index.ts';
+import { grouped } from '../../../model/util/lists.ts';
+import { cellsOf, columnsOf, foldedRows, incidentsIn, type Table } from '../../../reports/cases/incidents.ts';
+import type { CaseReport } from '../../../reports/cases/report.ts';
+import { listed } from '../../../reports/outline/sentences.ts';
+import { counted } from '../../../reports/text.ts';
+import { type Differences, isConfirmed, isShared, type OneSided, ROUNDS } from './comparison.ts';
+import { type Both, type Side, sides } from './noise.ts';
+import { CLIENTS, latencyText, medianOf, rateText, type Speed } from './price.ts';
+
+/** The comparison of two stores, as `comparison.json` holds it. The texts may quote the stores. */
+export interface StoreComparison {
+  readonly kind: 'tabletproof-store-comparison';
+  readonly version: 1;
+  readonly base: string;
+  readonly target: string;
+  /** `violates` if the target breaks a promise that the base keeps. */
+  readonly verdict: 'violates' | 'no worse' | 'unknown';
+  /** The ids of those promises. */
+  readonly broken: readonly string[];
+  /** How many promises, cells and figures of speed differ beyond the noise. */
+  readonly differences: number;
+  readonly headline: string;
+  /** What the cells of the table list. */
+  readonly legend: string;
+  readonly table: Table;
+  readonly remarks: readonly string[];
+  readonly verdictLine: string;
+}
+
+const changeOf = (worse: Side | undefined): string =>
+  worse === undefined ? '' : worse === 'base' ? 'better' : 'worse';
+
+function incidentRows(reports: Both<CaseReport>, { cells }: Differences, columns: readonly string[]): Table[1] {
+  const folded = { base: foldedRows(reports.base.record), target: foldedRows(reports.target.record) };
+  const names = new Set(sides.flatMap((side) => incidentsIn(reports[side].record).map(({ happened }) => happened)));
+  const differing = (name: string) => cells.filter(({ happened }) => happened === name);
+  const placeOf = (side: Side, name: string): number =>
+    folded[side].findIndex(({ incidents }) => incidents.some(({ happened }) => happened === name));
+  const keyOf = (name: string): string =>
+    differing(name).length > 0 ? name : sides.map((side) => placeOf(side, name)).join();
+  const rows = [...grouped(names, keyOf).values()].map((same) => {
+    const own = (side: Side): readonly Incident[] =>
+      incidentsIn(reports[side].record).filter(({ happened }) => same.includes(happened));
+    const textOf = (side: Side): string =>
+      cellsOf(reports[side].record, own(side), columns).slice(1).filter(Boolean).join('; ') || 'no such row';
+    const once = (own('base').length > 0 ? own('base') : own('target')).map((each) => ({ ...each, times: 1 }));
+    const [name = ''] = cellsOf(reports.base.record, once, []);
+    const change = differing(same[0]).map(({ column, worse }) => `${changeOf(worse)}: ${column}`);
+    return [name, textOf('base'), textOf('target'), change.join('; ')];
+  });
+  return rows.toSorted((one, other) => Number(other.at(-1) !== '') - Number(one.at(-1) !== ''));
+}
+
+function speedRows({ speeds, slower }: Differences): Table[1] {
+  const row = (name: string, key: keyof Speed, textOf: (value: number) => string): readonly string[] => {
+    const medians = sides.map((side) => medianOf(speeds[side].map((speed) => speed[key])));
+    return [
+      name,
+      ...medians.map((value) => (value === undefined ? 'not measured' : textOf(value))),
+      changeOf(slower[key]),
+    ];
+  };
+  if (speeds.base.length + speeds.target.length === 0) return [];
+  return [
+    row('a write takes', 'latencyMs', latencyText),
+    row(`writes a second, ${CLIENTS} clients`, 'perSecond', rateText),
+  ];
+}
+
+function promiseText(reports: Both<CaseReport>, promise: OneSided): string {
+  const { property, brokenBy, failures } = promise;
+  const { findings, properties } = reports[brokenBy];
+  const named = `"${properties.find(({ id }) => id === property)?.title}" (${property})`;
+  const finding = findings.find(({ failure, status }) => failure.property === property && status === 'violation');
+  if (isShared(promise)) return `Both break ${named}, though the search has seen that only on the ${brokenBy}.`;
+  if (isConfirmed(promise)) return `Only the ${brokenBy} breaks ${named}: ${finding?.failure.message.split('\n')[0]}`;
+  return `The ${brokenBy} broke ${named}, but ${counted(failures[brokenBy], 'time')} in ${ROUNDS} repeats does not show that the other keeps it.`;
+}
+
+function remarksOn(reports: Both<CaseReport>, differences: Differences): readonly string[] {
+  const failedIn = (side: Side) =>
+    reports[side].properties.flatMap(({ id, verdict }) => (verdict === 'fail' ? id : []));
+  const shared = failedIn('base').filter((id) => failedIn('target').includes(id));
+  const dropped = reports.base.properties.filter(
+    ({ id, verdict }) =>
+      verdict === 'pass' &&
+      !reports.target.properties.some((each) => each.id === id && ['pass', 'fail'].includes(each.verdict)),
+  );
+  return [
+    ...differences.promises.map((promise) => promiseText(reports, promise)),
+    ...(shared.length > 0 ? [`Both break ${listed(shared)}.`] : []),
+    ...(dropped.length > 0
+      ? [`The base keeps ${listed(dropped.map(({ id }) => id))}, but the target has no verdict there.`]
+      : []),
+  ];
+}
+
+/** Why it cannot be said that the target is no worse. */
+function doubtAbout(reports: Both<CaseReport>, { promises, obstacle }: Differences): string | undefined {
+  const open = sides.find((side) => reports[side].verdict === 'unknown' || reports[side].record.result.interrupted);
+  if (open !== undefined)
+    return `the ${open} has no verdict: ${reports[open].record.result.interrupted?.message ?? reports[open].verdictLine.replace('unknown: ', '')}`;
+  const unsure = promises.find((each) => each.brokenBy === 'target' && !isShared(each));
+  return obstacle ?? (unsure && `the target broke ${unsure.property} too rarely to tell it from the base`);
+}
+
+/** The verdict on two stores, with all that is shown of it. */
+export function storeComparison(reports: Both<CaseReport>, differences: Differences): StoreComparison {
+  const base = reports.base.record.target;
+  const target = reports.target.record.target;
+  const confirmed = differences.promises.filter(isConfirmed);
+  const broken = confirmed.flatMap(({ brokenBy, property }) => (brokenBy === 'target' ? property : []));
+  const count = confirmed.length + differences.cells.length + Object.values(differences.slower).filter(Boolean).length;
+  const doubt = doubtAbout(reports, differences);
+  const verdict = broken.length > 0 ? 'violates' : doubt === undefined ? 'no worse' : 'unknown';
+  const columns = columnsOf(sides.flatMap((side) => incidentsIn(reports[side].record)));
+  const found = count === 0 ? 'no difference' : counted(count, 'difference');
+  const words = {
+    violates: [`Violation: ${target} breaks ${listed(broken)}, which ${base} keeps.`, `violates: ${listed(broken)}`],
+    unknown: [`No verdict on ${target} beside ${base}.`, `unknown: ${doubt}`],
+    'no worse': [
+      `${target} breaks no promise that ${base} keeps.`,
+      `no promise is newly broken; ${found} beyond the noise`,
+    ],
+  } as const;
+  const [headline, verdictLine] = words[verdict];
+  return {
+    kind: 'tabletproof-store-comparison',
+    version: 1,
+    base,
+    target,
+    verdict,
+    broken,
+    differences: count,
+    headline,
+    legend: `A cell lists: ${columns.join('; ')}. Only what ${ROUNDS} repeats on each side bear out is marked.`,
+    table: [
+      ['what happened', 'base', 'target', 'the target is'],
+      [...incidentRows(reports, differences, columns), ...speedRows(differences)],
+    ],
+    remarks: remarksOn(reports, differences),
+    verdictLine,
+  };
+}

@@ -1,0 +1,51 @@
+/** Gathers what a proposal needs to know of a compose file: how its servers are started, and the settings that they run with. */
+
+import type { Deployment } from '../clients/settings/tuning.ts';
+import { hasFailover, isSharded } from '../compose/file/block.ts';
+import type { Cluster } from '../compose/file/cluster.ts';
+import { passwordsOfCommand } from '../compose/file/secrets.ts';
+import { viewOf } from '../compose/file/view.ts';
+import { writtenLaunches } from '../compose/file/written.ts';
+import { startOfImage } from '../compose/images.ts';
+import type { FirstCopy } from '../compose/open.ts';
+import type { Blueprint } from '../compose/stack.ts';
+import type { Start } from './launch.ts';
+
+/** A compose file whose cluster has run. */
+export interface Site {
+  readonly cluster: Cluster;
+  readonly blueprint: Blueprint;
+  readonly deployment: Deployment;
+  /** By node. Undefined where Compose cannot tell how the files write a command. */
+  readonly starts: ReadonlyMap<string, Start | undefined>;
+}
+
+function deploymentOf({ blueprint: { cluster }, settings, leader, quorum = 1 }: FirstCopy): Deployment {
+  const { project, block } = cluster;
+  const nodes = cluster.nodes.map((node) => ({ view: viewOf(project, node), settings: settings.get(node) ?? {} }));
+  return {
+    nodes,
+    writers: nodes.filter(({ view }) => leader === undefined || view.name === leader),
+    hasFailover: nodes.length > 1 && (hasFailover(block) || isSharded(block)),
+    quorum,
+    block,
+  };
+}
+
+/** Asks Compose and the engine, but starts nothing. */
+export async function siteOf(copy: FirstCopy): Promise<Site> {
+  const { blueprint } = copy;
+  const { cluster, engine, images } = blueprint;
+  const writtenOf = await writtenLaunches(cluster.files);
+  const starts = cluster.nodes.map(async (node) => {
+    const own = cluster.project.services[node] ?? {};
+    const ofImage = await startOfImage(engine, images.names.get(node) ?? '');
+    const entrypoint = own.entrypoint ?? ofImage.entrypoint;
+    // An entry point of the file's own also drops the command of the image.
+    const command = own.command ?? (own.entrypoint ? [] : ofImage.command);
+    const passwords = passwordsOfCommand([...entrypoint, ...command]);
+    const written = writtenOf(node);
+    return [node, written && { written, entrypoint, command, passwords }] as const;
+  });
+  return { cluster, blueprint, deployment: deploymentOf(copy), starts: new Map(await Promise.all(starts)) };
+}

@@ -1,0 +1,177 @@
+/** Finds the smallest set of proposals that ends each harm, by repeating its scenario on the changed compose file. */
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { TargetError } from '../../../adapters/adapter.ts';
+import { DataError } from '../../../fixtures/errors.ts';
+import { loadCompose } from '../compose/open.ts';
+import { harmOf } from '../runner/harms.ts';
+import type { TargetOptions } from '../runner/target.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
+import { Bench, type Repeat } from './bench.ts';
+import { type Harm, hasUnacceptedLoss } from './harms.ts';
+import { availabilityOf, type Speed, speedOf } from './price.ts';
+import { type Proposal, saferFile } from './saferFile.ts';
+import type { Site } from './site.ts';
+
+/** A harm may stay away once by chance. */
+const REPEATS = 2;
+
+/** What trials need of the command. */
+export interface TrialOptions extends Pick<TargetOptions, 'nemesis'> {
+  isOver(): boolean;
+  /** Gets what is being done, in words. */
+  onStep(text: string): void;
+  /** The fixed scenario of this name in the search. */
+  named(name: string | undefined): SystemScenario | undefined;
+}
+
+/** What the cluster costs with some proposals. */
+export interface Price {
+  readonly speed?: Speed | undefined;
+  /** When writes stop. */
+  readonly availability?: string | undefined;
+}
+
+/** The titles of some proposals as one. */
+export const titleOf = (proposals: readonly Proposal[]): string => proposals.map(({ title }) => title).join(', ');
+
+function problemOf({ violations: [violation], rows, obstacle }: Repeat): string | undefined {
+  if (violation !== undefined) return harmOf(violation.kind) ?? violation.kind;
+  return rows.some(hasUnacceptedLoss) ? 'acknowledged writes are lost' : obstacle;
+}
+
+/** Keeps one cluster open, for as long as the same proposals are tried. */
+export class Trials {
+  readonly #folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+  /** By the text of a file, what has gone wrong in each scenario that it was tried with. */
+  readonly #problems = new Map<string, Map<unknown, string | undefined>>();
+  #open: { readonly file: string; readonly bench: Promise<Bench> } | undefined;
+
+  constructor(
+    private readonly site: Site,
+    private readonly options: TrialOptions,
+  ) {}
+
+  /** What still goes wrong with these proposals. Undefined if the harm stays away. */
+  async problemWith(proposals: readonly Proposal[], harm: Harm): Promise<string | undefined> {
+    const file = saferFile(this.site, proposals);
+    const known = this.#problems.get(file) ?? new Map<unknown, string | undefined>();
+    const key = harm.name ?? harm;
+    this.#problems.set(file, known);
+    this.options.onStep(`trying ${titleOf(proposals)} ${harm.when}`);
+    if (!known.has(key)) known.set(key, await this.#repeat(proposals, harm).catch(messageOfFailure));
+    return known.get(key);
+  }
+
+  /** It uses the cluster up. What cannot be measured is absent. */
+  async priceOf(proposals: readonly Proposal[], withAvailability: boolean): Promise<Price> {
+    this.options.onStep(`measuring the price of ${titleOf(proposals) || 'the file as it is'}`);
+    try {
+      const store = await (await this.#benchWith(proposals)).store();
+      const speed = store && (await speedOf(store));
+      return { speed, availability: store && speed && withAvailability ? await availabilityOf(store) : undefined };
+    } catch (error) {
+      messageOfFailure(error);
+      return {};
+    } finally {
+      await this.#closeBench();
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#closeBench().finally(() => rmSync(this.#folder, { recursive: true, force: true }));
+  }
+
+  async #repeat(proposals: readonly Proposal[], harm: Harm): Promise<string | undefined> {
+    const bench = await this.#benchWith(proposals);
+    // Another quorum has other fixed scenarios.
+    const scenario = bench.named(harm.name) ?? harm.scenario ?? this.options.named(harm.name);
+    if (scenario === undefined) return 'its scenario cannot be repeated';
+    for (let repeats = 0; repeats < REPEATS; repeats += 1) {
+      const problem = problemOf(await bench.repeat(scenario));
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  }
+
+  async #benchWith(proposals: readonly Proposal[]): Promise<Bench> {
+    const file = saferFile(this.site, proposals);
+    if (this.#open?.file === file) return this.#open.bench;
+    await this.#closeBench();
+    const { nemesis, isOver } = this.options;
+    if (isOver()) throw new TargetError('unable', 'the time was over');
+    const path = join(this.#folder, 'safer.yaml');
+    writeFileSync(path, file);
+    const target = [...this.site.cluster.files.paths, ...(proposals.length > 0 ? [path] : [])].join(',');
+    this.#open = { file, bench: loadCompose(target).then((open) => Bench.open(open, { nemesis, isOver })) };
+    return this.#open.bench;
+  }
+
+  async #closeBench(): Promise<void> {
+    const bench = await this.#open?.bench.catch(() => undefined);
+    this.#open = undefined;
+    await bench?.close();
+  }
+}
+
+/**
+ * A changed file that Compose refuses, or whose cluster does not come up, is the result of its trial.
+ * @throws any other error.
+ */
+function messageOfFailure(error: unknown): string {
+  if (error instanceof TargetError || error instanceof DataError) return error.message;
+  throw error;
+}
+
+/** The result of the trials. */
+export interface Outcome {
+  readonly accepted: readonly Proposal[];
+  /** The harms that stay away with all accepted proposals. */
+  readonly ended: readonly Harm[];
+  /** For each other harm that was tried: the last proposals that were tried on it, and what went wrong with them. */
+  readonly stayed: ReadonlyMap<Harm, { readonly proposals: readonly Proposal[]; readonly problem: string }>;
+}
+
+/**
+ * Tries on each harm what is accepted already, then each further proposal, and then all of them.
+ * @param proposalsFor gives those that may help, the smallest first.
+ */
+export async function smallestChange(
+  harms: readonly Harm[],
+  proposalsFor: (harm: Harm) => readonly Proposal[],
+  trials: Pick<Trials, 'problemWith'>,
+  isOver: () => boolean,
+): Promise<Outcome> {
+  let accepted: readonly Proposal[] = [];
+  const helped: Harm[] = [];
+  const stayed = new Map<Harm, { proposals: readonly Proposal[]; problem: string }>();
+  async function isEndedBy(proposals: readonly Proposal[], harm: Harm): Promise<boolean> {
+    const problem = isOver() ? 'the time was over' : await trials.problemWith(proposals, harm);
+    if (problem === undefined) stayed.delete(harm);
+    // A trial that the time has cut short says nothing against its proposals.
+    else if (isOver()) stayed.delete(harm);
+    else stayed.set(harm, { proposals, problem });
+    return problem === undefined;
+  }
+  for (const harm of harms) {
+    const own = proposalsFor(harm);
+    const further = own.filter((each) => !accepted.includes(each));
+    const additions = [
+      ...(further.length < own.length ? [[]] : []),
+      ...further.map((each) => [each]),
+      ...(further.length > 1 ? [further] : []),
+    ];
+    for (const added of additions) {
+      if (!(await isEndedBy([...accepted, ...added], harm))) continue;
+      accepted = [...accepted, ...added];
+      helped.push(harm);
+      break;
+    }
+  }
+  // A later proposal may undo what an earlier one has gained.
+  const ended: Harm[] = [];
+  for (const harm of helped) if (isOver() || (await isEndedBy(accepted, harm))) ended.push(harm);
+  return { accepted: ended.length > 0 ? accepted : [], ended, stayed };
+}

@@ -1,0 +1,66 @@
+/** Knows the settings of MySQL, MariaDB and Galera that decide loss and downtime. */
+
+import { type Deployment, type Remedy, remedyByOptions, type Settings, type Tuning, withEqualsSign } from './tuning.ts';
+
+/** The query for them. Which of them a server has depends on its maker and its release. */
+export const MYSQL_SETTINGS = `SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN
+  ('innodb_flush_log_at_trx_commit', 'innodb_doublewrite', 'innodb_snapshot_isolation', 'log_bin', 'sync_binlog',
+  'wsrep_on', 'wsrep_sync_wait')`;
+
+/** A leader that has waited so long for a replica goes on alone. */
+const DAY_MS = 86_400_000;
+
+/** Whether a server has a setting, but with none of these values. */
+const differs = (value: string | undefined, ...safe: readonly string[]): boolean =>
+  value !== undefined && !safe.includes(value);
+
+function syncing(settings: Settings) {
+  return {
+    innodb_flush_log_at_trx_commit: differs(settings.innodb_flush_log_at_trx_commit, '1', '3') && '1',
+    sync_binlog: settings.log_bin === 'ON' && differs(settings.sync_binlog, '1') && '1',
+    innodb_doublewrite: settings.innodb_doublewrite === 'OFF' && 'ON',
+  };
+}
+
+function semiSynchronous({ nodes, writers, quorum }: Deployment): Remedy | undefined {
+  const { settings } = writers[0] ?? {};
+  if (settings === undefined || nodes.length === 1 || settings.wsrep_on === 'ON') return undefined;
+  const against = ['too few copies'] as const;
+  // MySQL has renamed the two roles.
+  const [source, replica] = 'rpl_semi_sync_source_enabled' in settings ? ['source', 'replica'] : ['master', 'slave'];
+  if (settings[`rpl_semi_sync_${source}_enabled`] === undefined)
+    return { title: 'semi-synchronous replication', against, place: 'by its plugins (INSTALL PLUGIN) on each server' };
+  const remedy = remedyByOptions(against, nodes, (own) => {
+    const mayLead = writers.some((writer) => writer.settings === own);
+    const mayFollow = writers.length > 1 || !mayLead;
+    return {
+      [`rpl_semi_sync_${source}_enabled`]: mayLead && own[`rpl_semi_sync_${source}_enabled`] === 'OFF' && 'ON',
+      [`rpl_semi_sync_${source}_timeout`]:
+        mayLead && Number(own[`rpl_semi_sync_${source}_timeout`]) < DAY_MS && String(DAY_MS),
+      [`rpl_semi_sync_${replica}_enabled`]: mayFollow && own[`rpl_semi_sync_${replica}_enabled`] === 'OFF' && 'ON',
+    };
+  });
+  return remedy && { ...remedy, ...(quorum < 2 && { block: { quorum: 2 } }) };
+}
+
+function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
+  const { writers } = deployment;
+  return [
+    remedyByOptions(['unsynced writes'], writers, syncing),
+    semiSynchronous(deployment),
+    remedyByOptions(['lost updates'], writers, (own) => ({
+      innodb_snapshot_isolation: own.innodb_snapshot_isolation === 'OFF' && 'ON',
+    })),
+    remedyByOptions(['stale reads'], writers, (own) => ({
+      wsrep_sync_wait: own.wsrep_on === 'ON' && own.wsrep_sync_wait === '0' && '1',
+    })),
+  ];
+}
+
+/** For the record of `mysql`. */
+export const mysqlTuning: Tuning = {
+  program: /mysqld|mariadbd/,
+  option: withEqualsSign,
+  optionsVariable: ({ image }) => /bitnami\w*\/(mysql|mariadb)/.exec(image)?.[1]?.toUpperCase().concat('_EXTRA_FLAGS'),
+  remedies,
+};

@@ -1,0 +1,96 @@
+/** Declares what a client's record knows of the settings that decide loss and downtime, and how it proposes to change them. */
+
+import type { ServiceView } from '../recognition.ts';
+
+/** Values by the names of settings. */
+export type Settings = Readonly<Record<string, string>>;
+
+/** What can lie behind a violation, as far as a setting can help. */
+export type Weakness =
+  | 'unsynced writes'
+  | 'too few copies'
+  | 'discarded log'
+  | 'slow failover'
+  | 'stale reads'
+  | 'lost updates';
+
+/** A node as it was found running. */
+export interface RunningNode {
+  readonly view: ServiceView;
+  /** What its server has told. A setting is absent if the server lacks it, or does not tell it. */
+  readonly settings: Settings;
+}
+
+/** A cluster, as far as its settings depend on it. */
+export interface Deployment {
+  readonly nodes: readonly RunningNode[];
+  /** The fixed leader, or else all nodes, since each may come to take writes. */
+  readonly writers: readonly RunningNode[];
+  /** Whether a node may take over from another. */
+  readonly hasFailover: boolean;
+  /** How many nodes are taken to hold an acknowledged write. */
+  readonly quorum: number;
+  /** The keys of `x-tabletproof`. */
+  readonly block: object;
+}
+
+/** One change of settings. */
+export interface Remedy {
+  /** The settings as the server's manual writes them, such as `appendfsync always`. */
+  readonly title: string;
+  readonly against: readonly Weakness[];
+  /** Options of the server, by node. */
+  readonly options?: ReadonlyMap<string, Settings>;
+  /** Variables of the container, by node. */
+  readonly variables?: ReadonlyMap<string, Settings>;
+  /** Keys of `x-tabletproof`: what the application does differently, or what the cluster then promises. */
+  readonly block?: Readonly<Record<string, unknown>>;
+  /** Where the setting lies, if that is not in the compose file. It follows the title in a sentence. */
+  readonly place?: string;
+  /** A sentence on what to do first where the store already has data. */
+  readonly caution?: string;
+}
+
+/** The part of a client's record that knows the settings of its servers. */
+export interface Tuning {
+  /** Matches the whole name of the server's program. */
+  readonly program: RegExp;
+  /** An option as the words of a command. */
+  option(name: string, value: string): readonly string[];
+  /** The variable in which an image takes further options, if it has one. */
+  optionsVariable?(service: ServiceView): string | undefined;
+  /** What could be safer than it is, the smallest change first. */
+  remedies(deployment: Deployment): readonly (Remedy | false | undefined)[];
+  /** Why no setting ends the loss at a failover, if none does. */
+  readonly failoverLoses?: string;
+}
+
+/** An option in its most common form. */
+export function withEqualsSign(name: string, value: string): readonly string[] {
+  return [`--${name}=${value}`];
+}
+
+/**
+ * The remedy that gives these nodes the options which they lack. Undefined if they lack none.
+ * @param lackedBy gives the options that a node with these settings needs, and false for the others.
+ */
+export function remedyByOptions(
+  against: readonly Weakness[],
+  nodes: readonly RunningNode[],
+  lackedBy: (settings: Settings) => Readonly<Record<string, string | false>>,
+  separator = '=',
+): Remedy | undefined {
+  const lacking = nodes.flatMap(({ view, settings }) => {
+    const own = Object.entries(lackedBy(settings)).flatMap(([name, value]) => (value ? [[name, value] as const] : []));
+    return own.length === 0 ? [] : { node: view.name, own };
+  });
+  if (lacking.length === 0) return undefined;
+  const titles = new Set(lacking.flatMap(({ own }) => own.map((pair) => pair.join(separator))));
+  const options = new Map(lacking.map(({ node, own }) => [node, Object.fromEntries(own)]));
+  return { title: [...titles].join(', '), against, options };
+}
+
+/** The settings among the rows of a query, which has a column of names and one of values. */
+export function settingsIn(rows: readonly Readonly<Record<string, unknown>>[]): Settings {
+  return Object.fromEntries(rows.map((row) => Object.values(row).map(String)));
+}
