@@ -33,7 +33,8 @@ const scripts: Readonly<Record<CommandName, string>> = {
   run: `${WITH_DATE}\nexec sh -c "$KIT_COMMAND" 2>&1`,
   // A pattern or a `grep` that matches nothing is no error of a listing.
   list: 'exec sh -c "$KIT_COMMAND"',
-  restore: `exec 2>&1\n${STRICTLY}`,
+  // A client prints each result, which would hide its errors.
+  restore: `exec 2>&1 >/dev/null\n${STRICTLY}`,
   setup: `exec 2>&1\n${STRICTLY}`,
   unlock: `exec 2>&1\n${STRICTLY}`,
 };

@@ -132,10 +132,15 @@ function restorerOf(job: Service, isData: (mount: Mount) => boolean): Service {
 }
 
 /** The folders of the service that may get backups. Any other folder of the host is copied, as for every service. */
-function backupFoldersOf({ volumes = [] }: Service, { run, list, restore }: WrittenBackup): readonly string[] {
+function backupFoldersOf(
+  { volumes = [], environment = {} }: Service,
+  { run, list, restore }: WrittenBackup,
+): readonly string[] {
+  const settings = Object.entries(environment).flatMap(([name, value]) => (FOR_BACKUPS.test(name) ? value : []));
   const mayGetBackups = ({ type, source = '', target }: Mount): boolean => {
     if (type !== 'bind') return type === 'volume';
-    const isNamed = FOR_BACKUPS.test(`${basename(source)} ${target}`) || `${list} ${restore}`.includes(target);
+    const isNamed =
+      FOR_BACKUPS.test(`${basename(source)} ${target}`) || [list, restore, ...settings].join(' ').includes(target);
     const isOfScripts = run.includes(`${target}/`) && !list.includes(target);
     return (
       statOf(source)?.isDirectory() === undefined || (statOf(source)?.isDirectory() === true && isNamed && !isOfScripts)

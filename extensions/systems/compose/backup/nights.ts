@@ -95,10 +95,11 @@ export class Nights {
   readonly crashDisk = async (): Promise<DiskCrash> => {
     const { database, volumes } = this.parts;
     this.listings.isDisturbed = true;
-    await database.kill();
-    const isCut = volumes.isUsed && (await volumes.cutPower());
+    const isCut = await volumes.cutPower(() => database.kill());
     const text = 'the power failed after the run, and the disk for backups lost the data that was not synced';
-    return isCut ? { states: 1, text } : { states: 0, text: 'the disk for backups has lost nothing' };
+    return isCut
+      ? { states: 1, text }
+      : { states: 0, text: 'something else on this machine has synced the disk for backups' };
   };
 
   /** Offers a moment of the run for a fault. */

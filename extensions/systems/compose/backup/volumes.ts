@@ -29,8 +29,11 @@ const LIST = `find -L $1 -type f ! -name '.tabletproof-*' -printf '%s %i-%T@ %p\
 /** Hard links share their times, and so get older only once. */
 const AGE = `find $1 -mindepth 1 ! -type l -print0 |
   SECONDS_AGO=$2 perl -0ne 'chomp; @stats = stat; $seen{$stats[1]}++ or utime $stats[8], $stats[9] - $ENV{SECONDS_AGO}, $_'`;
+/** The data of this file is as young as the last that the job has written, and is never synced. */
+const WRITE_WITNESS = 'echo unsynced >$1/.tabletproof-witness';
 /** A journal is written after five seconds, and the data of files after thirty. The power fails between the two. */
-const COMMIT_JOURNAL = ': >$1/.tabletproof-journal; sync $1/.tabletproof-journal; rm $1/.tabletproof-journal';
+const COMMIT_JOURNAL = 'sync $1';
+const READ_WITNESS = 'cat $1/.tabletproof-witness 2>/dev/null || :; rm -f $1/.tabletproof-witness';
 
 /** The files on some disks. */
 export async function contentsOf(disks: Disks): Promise<Contents> {
@@ -140,14 +143,22 @@ export class Volumes {
     for (const owner of this.#owners) await this.stack.disks.only(this.#used).free(owner);
   }
 
-  /** Discards what was not synced, and says whether that was seen to work. The database must be down. */
-  async cutPower(): Promise<boolean> {
+  /**
+   * Discards what was not synced, and says whether that was seen to work. It has not if any program of the machine has
+   * synced all disks since the run.
+   *
+   * @param stopDatabase must end the server, which may have such a disk mounted.
+   */
+  async cutPower(stopDatabase: () => Promise<void>): Promise<boolean> {
     const disks = this.stack.disks.only(this.#used);
     const users = this.#used.flatMap(({ node, sharers }) => [node, ...sharers]);
-    return this.stack.without(users, async () => {
+    await disks.runOnEach(WRITE_WITNESS);
+    if (users.includes(this.layout.node)) await stopDatabase();
+    await this.stack.without(users, async () => {
       await disks.runOnEach(COMMIT_JOURNAL);
-      return disks.cutPower(this.#owners);
+      await disks.cutPower(this.#owners);
     });
+    return this.isUsed && (await disks.runOnEach(READ_WITNESS)).every((text) => !text.includes('unsynced'));
   }
 
   get #owners(): readonly string[] {
