@@ -18,7 +18,7 @@ function withoutBackup(damaged: ComparedSnapshot | undefined, lines: readonly nu
   const why = damaged?.isOnSourceDisk ? 'the backups lie on that disk' : 'no backup restores';
   return {
     lost: cell(`everything: ${why}`, harms.everything, ...lines),
-    stalled: cell('until a new node runs', UNBOUNDED, ...lines),
+    stalled: cell('until it is set up again', UNBOUNDED, ...lines),
     back: cell('needs another backup', UNBOUNDED, ...lines),
   };
 }

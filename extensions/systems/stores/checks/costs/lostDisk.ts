@@ -27,7 +27,7 @@ export function tellLostDisk(driver: Store, context: CheckContext, line: number)
   if (driver.hasBackup) return;
   if (driver.nodes.length === 1) {
     const lost = cell('everything', harms.everything, line);
-    const stalled = cell('until a new node runs', UNBOUNDED, line);
+    const stalled = cell('until it is set up again', UNBOUNDED, line);
     context.incident(LOST_DISK, costsOf({ lost, stalled, back: cell('needs a backup', UNBOUNDED, line) }), how);
   } else if (isLeaderless(driver) && driver.replace === undefined) {
     const unknown = cell('unknown', harms.unknown, line);
