@@ -8,6 +8,27 @@
 
 /** The durations, in groups that are named after the code which uses them. The groups are in alphabetical order. */
 export const durations = {
+  /** Backup jobs. The `settleMs` of a job file is the deadline of one command. */
+  backups: {
+    /** The `settleMs` of a job file that sets none. */
+    usualSettleMs: 30_000,
+    /** A job may start a program for each of thousands of files. */
+    withLargeData: (settleMs: number) => 10 * settleMs,
+    /** A trial run that hangs under libfaketime is given up, and the job is checked without that library. */
+    trialRun: (settleMs: number) => 2 * settleMs,
+    /** Runs that name their backups by the second get seconds of their own, with a little to spare. */
+    nextSecondMs: 1020,
+    /** A second run that is silent for so much longer than a clean run takes is waiting for the lock of the first. */
+    overlapPatience: (cleanRunMs: number) => 500 + 1.5 * cleanRunMs,
+    /** A run is held for so long while its source changes. A writer that takes longer waits for a lock of the job. */
+    writerPatienceMs: 4000,
+    /** The kit's own SQLite writer waits this long for a lock, and so gives up before the run goes on. */
+    sqliteLockMs: 1000,
+    /** The fault of a restore ends after this time, since a restore may retry for as long as it lasts. */
+    restoreFaultMs: 3000,
+    /** The store behind the kit's proxy may be a real one on a busy machine. */
+    storeRequestMs: 60_000,
+  },
   /** Single calls of a driver's methods. */
   calls: {
     /** A method that must work, such as `start`, may itself wait for the system. */
@@ -31,7 +52,6 @@ export const durations = {
     /** Two times of a table that are closer than this do not differ, since the kit polls and shares the machine. */
     noiseMs: 500,
   },
-
   /** The built-in clients of protocols. */
   clients: {
     /** How long a server may take to accept a connection. */

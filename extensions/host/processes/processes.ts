@@ -46,6 +46,8 @@ export interface ServerOptions extends ProgramOptions {
 export interface RunOptions extends ProgramOptions {
   /** The node in whose folder it runs, and with which it is stopped and frozen. */
   readonly node?: string;
+  /** Gets what it has printed as errors, also if it succeeds. */
+  readonly onErrors?: (errors: string) => void;
 }
 
 /** A program whose input and output the caller has. */
@@ -144,6 +146,7 @@ export class Processes implements Resource {
       await kill([child]);
       throw new Error(`${program} ${error.message}`);
     });
+    options.onErrors?.(errors);
     if (child.exitCode !== 0) throw new Error(`${program} ${endOf(child)}${lastLines(errors || output)}`);
     return output;
   }

@@ -5,6 +5,7 @@
  */
 
 import { AsyncResource } from 'node:async_hooks';
+import { durations } from '../../host/durations.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import { DriverError, type Run, Stopped, seconds } from '../history/run.ts';
 import { Runs } from './checks/runs.ts';
@@ -59,12 +60,16 @@ export class CalledJob implements Job {
     await this.#withLocalFaults(disturbance, () => this.#intercepted(disturbance));
     await this.store.countRefusals();
     const { hit, crash, wasDenied, failure } = this.runs.latest;
-    if (failure !== undefined && this.store.repository.finished === 0)
+    if (failure !== undefined && this.store.repository.finished === 0 && !driver.judgesFirstRun)
       throw new DriverError('backup', `threw: ${failure}`);
     if (driver.sourceDamage) observed.source.record(run, (await driver.sourceDamage()) ?? '');
     if (driver.unlock && (hit || crash || wasDenied || failure)) await run.attempt('unlock', () => driver.unlock?.());
     await this.store.listAtRest();
     if (disturbance?.do === 'breakSource') this.#expectEffectOf(disturbance.fault);
+    // The proxy of a driver cannot shorten a listing that it cannot sign.
+    const hasLongPage = driver.faults && this.runs.latest.requests.some(({ objects = 0 }) => objects > 1);
+    if (disturbance?.do === 'shortPages' && hasLongPage)
+      this.noteNotInjected('short-pages', 'a page had several objects');
   }
 
   /** Records that a fault has not struck, which leaves the promises of its scenario without a verdict. */
@@ -72,11 +77,19 @@ export class CalledJob implements Job {
     observed.notInjected.record(this.#run, notInjected(fault, why));
   }
 
-  /** Only a source that changes can still be saved whole. A service may also wait for its database, or copy its files. */
+  /**
+   * Only a source that changes, or that lies behind a link, can still be saved whole. A service may also wait for its
+   * database, or copy its files.
+   */
   #expectEffectOf(fault: SourceFault): void {
     if (this.runs.latest.wasSpared)
       this.noteNotInjected(fault, 'it saw no moment at which the job had read only a part');
-    else if (fault !== 'changing' && !this.#driver.service && this.store.repository.hasLatest)
+    else if (
+      fault !== 'changing' &&
+      fault !== 'linked-source' &&
+      !this.#driver.service &&
+      this.store.repository.hasLatest
+    )
       this.noteNotInjected(fault, 'the job has saved all of its source nevertheless');
   }
 
@@ -94,7 +107,7 @@ export class CalledJob implements Job {
     const step = { do: 'loseMachine' } as const;
     observed.run.record(run, { days: 0, version: this.runs.today, disturbance: step });
     this.#mark('begins', step);
-    const ms = 4 * run.settleMs * (this.store.repository.restorable.length + 2);
+    const ms = 4 * this.store.commandMs * (this.store.repository.restorable.length + 2);
     observed.newMachine.record(run, (await run.call('loseMachine', () => this.#driver.loseMachine?.(), ms)) === true);
     this.#mark('ends', step);
     await this.store.listAtRest();
@@ -214,7 +227,7 @@ export class CalledJob implements Job {
   }
 
   async #awaitEnd(requests: Interception): Promise<void> {
-    const ms = 2 * this.#run.settleMs;
+    const ms = 2 * this.store.commandMs;
     if (await this.#ends(requests, ms)) return;
     if (this.store.repository.finished === 0) throw new DriverError('backup', `did not return within ${seconds(ms)}`);
     this.#run.record({ type: 'waited', for: waits.end, since: this.runs.latest.line, ms, isLate: true });
@@ -238,7 +251,7 @@ export class CalledJob implements Job {
   async #overlap(requests: Interception): Promise<void> {
     const second = this.#start();
     this.#started.push(second);
-    const patienceMs = 500 + 1.5 * this.#cleanRunMs;
+    const patienceMs = durations.backups.overlapPatience(this.#cleanRunMs);
     const endMs = performance.now() + 3 * patienceMs;
     for (let ms = patienceMs; ms >= 1; ms = Math.min(requests.latestMs + patienceMs, endMs) - performance.now())
       if ((await this.#run.within(ms, () => second)).is !== 'pending') return;

@@ -13,6 +13,8 @@ export const dataSorts = [
   'empty-files',
   'large-files',
   'deep-files',
+  'many-files',
+  'old-files',
   'deletions',
   'modes',
   'links',
@@ -20,6 +22,13 @@ export const dataSorts = [
   'four-byte-text',
   'binary-data',
   'nulls',
+  'dates',
+  'decimals',
+  'json',
+  'long-rows',
+  'long-tables',
+  'foreign-keys',
+  'generated-columns',
   'empty-tables',
   'sequences',
   'views',
@@ -27,6 +36,7 @@ export const dataSorts = [
   'routines',
   'schemas',
   'databases',
+  'database-names',
 ] as const;
 
 /** One of {@link dataSorts}. */
@@ -35,8 +45,20 @@ export type DataSort = (typeof dataSorts)[number];
 /** Sound tools leave these out by design, so their loss is a violation only if the job file promises them. */
 export const optionalSorts = ['modes', 'links', 'empty-folders', 'databases'] as const satisfies readonly DataSort[];
 
-/** What a database can have beside rows. In MySQL, a second schema is a second database. */
-export const databaseObjects = ['empty table', 'sequence', 'view', 'trigger', 'routine', 'schema'] as const;
+/** What a database can have beside plain rows. In MySQL, a second schema is a second database. */
+export const databaseObjects = [
+  'empty table',
+  'sequence',
+  'view',
+  'trigger',
+  'routine',
+  'schema',
+  'dates',
+  'decimals',
+  'json',
+  'foreign key',
+  'generated column',
+] as const;
 
 /** One of {@link databaseObjects}. */
 export type DatabaseObject = (typeof databaseObjects)[number];
@@ -46,6 +68,11 @@ export type Change =
   | { readonly is: 'file'; readonly path: string; readonly bytes: number; readonly mode?: string }
   | { readonly is: 'link' | 'folder' | 'edit' | 'delete'; readonly path: string }
   | { readonly is: 'rename'; readonly path: string; readonly to: string }
+  | { readonly is: 'files'; readonly path: string; readonly count: number }
+  | { readonly is: 'age'; readonly days: number }
+  | { readonly is: 'longTable'; readonly rows: number }
+  | { readonly is: 'longRow'; readonly bytes: number }
+  | { readonly is: 'database'; readonly name: string }
   | { readonly is: 'text'; readonly value: string }
   | { readonly is: 'binary'; readonly hex: string }
   | { readonly is: 'object'; readonly object: DatabaseObject }
@@ -70,6 +97,11 @@ export const changeSchema = tagged<Change, 'is'>('is', {
   edit: ['Overwrites a file in place, and keeps its size.', { path }],
   delete: ['Deletes a file.', { path }],
   rename: ['Gives a file another name.', { path, to: path }],
+  files: ['Makes a folder with so many small files.', { path, count: between(1, 20_000) }],
+  age: ['Makes the folders, and the file that never changes, so many days old.', { days: between(1, 15_000) }],
+  longTable: ['Creates a table with so many rows.', { rows: between(1, 200_000) }],
+  longRow: ['Inserts a row with a text of this size.', { bytes: between(1, 2 ** 23) }],
+  database: ['Creates a further database on the server.', { name: matching('^[a-z][a-z0-9_-]*$', 60) }],
   text: ['Inserts a row with this text.', { value: text(1000) }],
   binary: ['Inserts a row with these bytes.', { hex: matching('^([0-9a-f]{2})*$', 2000) }],
   null: ['Inserts rows with NULL, with an empty text and with the word NULL.', {}],
@@ -136,6 +168,59 @@ export function fixedChanges(source: string, chain = 1): NightlyChanges {
   return source === 'folder' ? fixedFiles(Math.max(2, chain)) : fixedRows;
 }
 
+/** What else than its sort can be wrong with data. Each has a scenario and a finding of its own, so that none hides another. */
+export const dataTraits = ['large', 'old', 'databases'] as const;
+
+/** One of {@link dataTraits}. */
+export type DataTrait = (typeof dataTraits)[number];
+
+/** The changes that a job file leaves out altogether if it does not promise their sort, since a job may be unable to run on them. */
+const traitChanges: Partial<Record<Change['is'], { readonly trait: DataTrait; readonly sort: DataSort }>> = {
+  files: { trait: 'large', sort: 'many-files' },
+  longTable: { trait: 'large', sort: 'long-tables' },
+  longRow: { trait: 'large', sort: 'long-rows' },
+  age: { trait: 'old', sort: 'old-files' },
+  database: { trait: 'databases', sort: 'database-names' },
+};
+
+/** The sorts of those changes. */
+export const omissibleSorts: readonly DataSort[] = Object.values(traitChanges).map(({ sort }) => sort);
+
+/** The trait that a change gives the data, if any. */
+export const traitOf = ({ is }: Change): DataTrait | undefined => traitChanges[is]?.trait;
+
+/** The changes without those of the sorts that are left out. */
+export function withoutSorts(nights: NightlyChanges, leftOut: Readonly<Record<string, string>> = {}): NightlyChanges {
+  return nights.map((changes) => changes.filter(({ is }) => leftOut[traitChanges[is]?.sort ?? ''] === undefined));
+}
+
+/** Most contain a word by which scripts leave out the server's own databases, or those for tests. */
+const DATABASE_NAMES = ['blog', 'contest', 'billing_system', 'email_templates', 'mysql_postgres_course', 'web-shop'];
+
+/**
+ * The changes that give a source a trait; none if it cannot have that trait.
+ * @param runsToRotate after so many runs, the job has had to choose which backup to delete.
+ */
+export function changesWith(trait: DataTrait, source: string, runsToRotate: number): NightlyChanges {
+  const isFolder = source === 'folder';
+  switch (trait) {
+    // The files fill two pages of a listing, and their names two command lines of `xargs`. Dumps get lines of over 1 MB.
+    case 'large':
+      return isFolder
+        ? [[{ is: 'files', path: 'photos', count: 2000 }]]
+        : [
+            [
+              { is: 'longTable', rows: 12_000 },
+              { is: 'longRow', bytes: 1_200_000 },
+            ],
+          ];
+    case 'old':
+      return isFolder ? [[{ is: 'age', days: 3650 }], ...Array.from({ length: runsToRotate - 1 }, () => [])] : [];
+    case 'databases':
+      return isFolder || source === 'sqlite' ? [] : [DATABASE_NAMES.map((name) => ({ is: 'database', name }))];
+  }
+}
+
 function textOf(characters: string, maxLength: number): fc.Arbitrary<string> {
   return fc.array(fc.constantFrom(...characters), { minLength: 1, maxLength }).map((all) => all.join(''));
 }
@@ -160,7 +245,15 @@ function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
       fc.record({ is: fc.constantFrom(...(['edit', 'delete', 'link', 'folder'] as const)), path: some }),
       fc.record({ is: fc.constant('rename' as const), path: some, to: some }),
     );
-    return twoNights(written, fc.oneof(other, other, written));
+    const many = fc.record({
+      is: fc.constant('files' as const),
+      path: some,
+      count: fc.integer({ min: 1001, max: 4000 }),
+    });
+    const old = fc.record({ is: fc.constant('age' as const), days: fc.integer({ min: 2, max: 7000 }) });
+    const first = fc.oneof({ weight: 8, arbitrary: written }, old);
+    // Each later run of the scenario has to save the many files again.
+    return twoNights(first, fc.oneof({ weight: 20, arbitrary: other }, { weight: 10, arbitrary: written }, many));
   });
 }
 
@@ -171,6 +264,11 @@ function randomRowChanges(): fc.Arbitrary<NightlyChanges> {
       .uint8Array({ maxLength: 12 })
       .map((bytes): Change => ({ is: 'binary', hex: Buffer.from(bytes).toString('hex') })),
     fc.record({ is: fc.constant('object' as const), object: fc.constantFrom(...databaseObjects) }),
+    fc.oneof(
+      fc.record({ is: fc.constant('longTable' as const), rows: fc.integer({ min: 1001, max: 20_000 }) }),
+      fc.record({ is: fc.constant('longRow' as const), bytes: fc.integer({ min: 1001, max: 2_000_000 }) }),
+      fc.record({ is: fc.constant('database' as const), name: fc.constantFrom(...DATABASE_NAMES) }),
+    ),
   );
   return twoNights(added, fc.oneof(added, fc.constantFrom<Change>({ is: 'deleteRow' }, { is: 'null' })));
 }
@@ -210,12 +308,24 @@ export function describeChange(change: Change): string {
       return `${change.is} "${change.path}"`;
     case 'rename':
       return `rename "${change.path}" to "${change.to}"`;
+    case 'files':
+      return `write ${change.count} files into "${change.path}"`;
+    case 'age':
+      return `make the folders and one file ${change.days} days old`;
+    case 'longTable':
+      return `create a table of ${change.rows} rows`;
+    case 'longRow':
+      return `insert a row of ${change.bytes} bytes`;
+    case 'database':
+      return `create the database ${change.name}`;
     case 'text':
       return `insert ${JSON.stringify(change.value)}`;
     case 'binary':
       return `insert ${change.hex.length / 2} bytes`;
     case 'object':
-      return `create one ${change.object}`;
+      return ['dates', 'decimals', 'json'].includes(change.object)
+        ? `insert ${change.object}`
+        : `create one ${change.object}`;
     default:
       return { null: 'insert NULL', deleteRow: 'delete a row', sample: 'add the sample' }[change.is];
   }

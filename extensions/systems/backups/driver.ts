@@ -27,6 +27,8 @@ export interface Served {
   readonly changed: readonly string[];
   /** It was a listing, and has a further page. */
   readonly isTruncated?: boolean;
+  /** It was a listing with so many objects. */
+  readonly objects?: number;
 }
 
 /** A request of the job that has not reached the store yet. In a folder, each file operation is one. */
@@ -68,7 +70,16 @@ export const requestFaults = [
 export type RequestFault = (typeof requestFaults)[number];
 
 /** What can be wrong with the data that a job saves. `unreachable` and `dying` are faults of a database server. */
-export const sourceFaults = ['unreadable', 'missing', 'empty', 'unreachable', 'dying', 'changing'] as const;
+export const sourceFaults = [
+  'unreadable',
+  'missing',
+  'empty',
+  'unreachable',
+  'dying',
+  'changing',
+  'unreadable-folder',
+  'linked-source',
+] as const;
 
 /** One of {@link sourceFaults}. */
 export type SourceFault = (typeof sourceFaults)[number];
@@ -157,7 +168,11 @@ export interface JobControls {
   readonly firstDay: number;
   /** The faults that apply to this source and this store. When absent, those of files that are saved into a bucket. */
   readonly faults: readonly FaultName[];
-  /** What cannot or shall not be tried, with the reasons: faults by their names, `clock`, `fence`, `programs` and `leftovers`. */
+  /** `backup` throws a `DriverError` if the job is set up wrongly, so that any other failure of a first run is the job's own. */
+  readonly judgesFirstRun: boolean;
+  /** The faults that are tried only to tell the user what they cost, since sound tools do not cope with them. */
+  readonly unpromised: readonly FaultName[];
+  /** What cannot or shall not be tried, with the reasons: faults and sorts of data by their names, `clock`, `fence`, `programs` and `leftovers`. */
   readonly without: Readonly<Record<string, string>>;
 }
 
@@ -177,10 +192,12 @@ export interface ComparedSnapshot extends Snapshot {
   readonly problem?: string;
   /** The version of the source that a restore gives. Ids may then be used again. */
   readonly version?: number;
-  /** A restore gives all of that version but the file that could not be read, of which it may give an earlier version. */
+  /** A restore gives all of that version but the files that could not be read, of which it may give earlier versions. */
   readonly lacksUnreadable?: boolean;
   /** A restore gives the plain data of that version, but not all that `changeData` has added or deleted. */
   readonly isIncomplete?: boolean;
+  /** A restore gives a symbolic link in the place of the source. */
+  readonly isOnlyLink?: boolean;
   /** The sorts of data that a restore has not given, and that the job does not promise. */
   readonly notRestored?: readonly DataSort[];
   /** It lay on the disk of the database that it has saved, and was lost with that disk. */

@@ -4,7 +4,7 @@
  */
 
 import type { FixedGoal } from '../scenarios/check.ts';
-import { fixedChanges } from './data.ts';
+import { changesWith, type DataTrait, dataTraits, fixedChanges, withoutSorts } from './data.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
 import { type BackupStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
@@ -25,6 +25,8 @@ export const situations = {
   unreachable: 'the job ran while its database refused connections',
   dying: 'the database died halfway through a dump, for which the rows must be sent without compression',
   changing: 'the source changed when the job had read a part of it',
+  'unreadable-folder': 'the job ran while a folder of its source could not be entered',
+  'linked-source': 'the job ran while its source was a symbolic link',
   fillTemp: 'the job ran while the disk for its temporary files was full',
   restoreLate: 'a backup was restored after months without a run',
   loseMachine: 'the backups were restored on a new machine',
@@ -34,7 +36,7 @@ export const situations = {
   neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
   source: 'the source was compared after a run',
   expiry:
-    'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: real`)',
+    'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: faked` or `clock: real`)',
   multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
   nights: `${NIGHTS} snapshots were finished`,
   digit: 'the ids had a counter, and it gained a digit',
@@ -61,6 +63,14 @@ const sourceScenarios: Readonly<Record<SourceFault, string>> = {
   unreachable: 'the database refuses connections',
   dying: 'the database dies during the dump',
   changing: 'the source changes during a run',
+  'unreadable-folder': 'a folder cannot be entered',
+  'linked-source': 'the source is a link',
+};
+
+const traitScenarios: Readonly<Record<DataTrait, string>> = {
+  large: 'the data is large',
+  old: 'the data is old',
+  databases: 'the server has several databases',
 };
 
 /** Whether the kit sees each request of each run. */
@@ -68,7 +78,7 @@ export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolea
 
 /** One run with each fault, so that even a slow job has soon met them all. The later scenarios decide. */
 function firstTries(): readonly Goal[] {
-  const ofSource = sourceFaults.filter((fault) => fault !== 'changing' && fault !== 'empty');
+  const ofSource = ['unreadable', 'missing', 'unreachable', 'dying'] as const;
   const faults: readonly FirstFault[] = ['outage', ...ofSource, ...sweptFaults, 'refuse-retries', 'empty'];
   return faults.map((fault) => {
     const step = { do: 'once', fault } as const;
@@ -81,7 +91,7 @@ function firstTries(): readonly Goal[] {
 /** What a job can get wrong on every night, without any fault. */
 function completeness(driver: Backups): readonly Goal[] {
   const { source = 'folder', hasSample, keep, keepAtMost = keep } = driver;
-  const { keepsAll, horizonDays } = new Retention(driver);
+  const { keepsAll, horizonDays, outageRuns } = new Retention(driver);
   // A job that keeps a fixed number of backups has no chains. Any other may make a full backup once a week.
   const chain = keepsAll || horizonDays > 0 ? 7 : Math.min(7, keepAtMost - keep + 1);
   const goal = (name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
@@ -89,8 +99,13 @@ function completeness(driver: Backups): readonly Goal[] {
     situation: situations[step.do],
     scenarios: only(name, step),
   });
+  const ofTraits = dataTraits.flatMap((trait) => {
+    const nights = withoutSorts(changesWith(trait, source, Math.min(outageRuns, NIGHTS)), driver.without);
+    return nights.flat().length === 0 ? [] : goal(traitScenarios[trait], { do: 'changeData', nights });
+  });
   return [
     goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
+    ...ofTraits,
     ...(hasSample ? [goal('the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })] : []),
     goal('the machine is lost', { do: 'loseMachine' }),
   ];
@@ -166,6 +181,7 @@ function surroundings(driver: Backups): readonly Goal[] {
     // The session says so if the fault has not struck.
     situation: situations.faced(fault),
     proof: [situations[fault]],
+    ...(driver.unpromised?.includes(fault) && { isOptional: true }),
     scenarios: only(sourceScenarios[fault], step),
   });
   const fullTemp = (name: string, bytes: number): Goal => ({
@@ -174,7 +190,9 @@ function surroundings(driver: Backups): readonly Goal[] {
     scenarios: only(name, { do: 'fillTemp', bytes }),
   });
   return [
-    ...(['unreadable', 'dying', 'changing'] as const).map((fault) => ofSource(fault, { do: 'breakSource', fault })),
+    ...(['unreadable', 'unreadable-folder', 'dying', 'changing', 'linked-source'] as const).map((fault) =>
+      ofSource(fault, { do: 'breakSource', fault }),
+    ),
     ...(['missing', 'unreachable', 'empty'] as const).map((fault) =>
       ofSource(fault, { do: 'breakSource', fault, times: outageRuns }),
     ),

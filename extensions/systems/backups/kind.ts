@@ -5,6 +5,7 @@
 
 import type { Kind } from '../scenarios/kind.ts';
 import { checks } from './checks/index.ts';
+import { omissibleSorts } from './data.ts';
 import type { Backups } from './driver.ts';
 import { faultOf, goalsOf, isIntercepted } from './goals.ts';
 import { daysToExpiry } from './retention.ts';
@@ -13,7 +14,8 @@ import { type BackupStep, lackingFor, randomStep, simplerSteps, stepSchema } fro
 import { describeStep } from './stepWords.ts';
 
 const omissions = new Map([
-  ['clock', "the passing of time, and so expiry by age: the job's clock is not moved"],
+  ...omissibleSorts.map((sort) => [sort, `data of the sort "${sort}"`] as const),
+  ['clock', 'which backups stay and go by their age'],
   ['fence', "keeping the job from this machine's network and files"],
   ['programs', 'a second run between two programs of the first, and a full disk during a restore'],
   ['leftovers', 'the clean-up of remains that belong to no listed snapshot'],
@@ -72,6 +74,8 @@ export const backups: Kind<Backups, BackupStep> = {
     storesFiles: 'boolean?',
     firstDay: 'count?',
     faults: 'names?',
+    judgesFirstRun: 'boolean?',
+    unpromised: 'names?',
     keepsAll: 'boolean?',
     keepDays: 'count?',
     keepDaily: 'count?',

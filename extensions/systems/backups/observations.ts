@@ -5,7 +5,7 @@
 
 import { flag, listOf, natural, oneOf, open, optional, record, texts, words } from '../../../model/util/schema.ts';
 import { observation } from '../history/observation.ts';
-import { dataSorts } from './data.ts';
+import { dataSorts, dataTraits } from './data.ts';
 import {
   type ComparedSnapshot,
   type DiskCrash,
@@ -63,6 +63,7 @@ const snapshotsSchema = listOf(
     version: optional(natural),
     lacksUnreadable: optional(flag),
     isIncomplete: optional(flag),
+    isOnlyLink: optional(flag),
     notRestored: optional(listOf(oneOf(dataSorts))),
     isOnSourceDisk: optional(flag),
     recovery: optional(open<Recovery>({ ms: natural, megabytes: natural, lostWrites: natural, replaysLog: flag })),
@@ -89,6 +90,7 @@ export const observed = {
       status: natural,
       changed: texts,
       isTruncated: optional(flag),
+      objects: optional(natural),
       fault: optional(oneOf(requestFaults)),
     }),
     ({ number, text, status }) => `request ${number}, ${text}: ${status}`,
@@ -101,6 +103,8 @@ export const observed = {
     record({ snapshots: snapshotsSchema, isAtRest: flag }),
     ({ snapshots }) => `the store holds ${contentsOf(snapshots)}`,
   ),
+  /** The trait of each change that the data has got, or `other`. */
+  traits: observation('traits', listOf(oneOf([...dataTraits, 'other']))),
   /** The keys that are not the job's. */
   neighbour: observation('neighbour', texts, ({ length }) => `neighbours have ${length} objects`),
   /** What the job has done to its source; empty if nothing. */

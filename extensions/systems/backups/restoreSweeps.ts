@@ -4,6 +4,7 @@
  */
 
 import { eachFormFirst } from '../../../model/util/sampling.ts';
+import { durations } from '../../host/durations.ts';
 import { Stopped } from '../history/run.ts';
 import type { ComparedSnapshot, Interceptor, JobRequest, TriedRestore } from './driver.ts';
 import { formOf } from './interception.ts';
@@ -14,8 +15,6 @@ import type { WatchedStore } from './store.ts';
 import { isRefused } from './strikes.ts';
 import { surplusOf } from './sweeps.ts';
 
-/** A restore may retry for as long as the fault lasts. */
-const FAULT_MS = 3000;
 /** So many points are tried however many the restore has. */
 const CERTAIN_POINTS = 6;
 
@@ -49,7 +48,8 @@ export class RestoreSweeps {
     let hit: { readonly text: string; readonly endMs: number } | undefined;
     let hasStruck = false;
     const result = await this.#restore(async ({ text, kind, needsRoom, serve }) => {
-      if (!hit && formOf(text) === like && ++alike === at) hit = { text, endMs: performance.now() + FAULT_MS };
+      if (!hit && formOf(text) === like && ++alike === at)
+        hit = { text, endMs: performance.now() + durations.backups.restoreFaultMs };
       const fails = hit && performance.now() < hit.endMs && (fault === 'full-disk' ? needsRoom : text === hit.text);
       const served = await serve(fails ? (fault === 'full-disk' ? 'fill' : 'refuse') : 'pass');
       // The store may be a bucket, but the disk of the restore never gives a status of HTTP.

@@ -8,7 +8,7 @@ import type { Session } from '../scenarios/kind.ts';
 import { Calendar } from './calendar.ts';
 import { CalledJob, type Job } from './calledJob.ts';
 import { Runs } from './checks/runs.ts';
-import type { NightlyChanges } from './data.ts';
+import { type NightlyChanges, traitOf } from './data.ts';
 import type { Backups } from './driver.ts';
 import { isFatal } from './interception.ts';
 import { observed } from './observations.ts';
@@ -16,6 +16,7 @@ import { RestoreSweeps } from './restoreSweeps.ts';
 import { ScheduledJob } from './scheduledJob.ts';
 import { type BackupStep, type Disturbance, type FirstFault, isSourceFault } from './steps.ts';
 import { WatchedStore } from './store.ts';
+import { notInjected } from './strikes.ts';
 import { RequestSweeps, sweepObjects } from './sweeps.ts';
 
 /** The steps after which the job has nothing to recover from. */
@@ -29,6 +30,11 @@ const harmless: readonly BackupStep['do'][] = [
   'loseMachine',
 ];
 
+/** Whether a step does so much for each file that it would take hours with thousands of them. */
+function growsWithEachFile(step: BackupStep): boolean {
+  return step.do === 'shortPages' || (step.do === 'interruptAfter' && ['power', 'full-disk'].includes(step.fault));
+}
+
 /** Plays scenarios on a backup job. Each step but `once` and `changeData` finds a store that holds all the snapshots that the job keeps. */
 export class BackupSession implements Session<BackupStep> {
   readonly #store: WatchedStore;
@@ -40,6 +46,7 @@ export class BackupSession implements Session<BackupStep> {
   /** Whether the latest step was `once`. */
   #isFirstTry = false;
   #hasNeighbour = false;
+  #hasManyFiles = false;
 
   constructor(
     private readonly driver: Backups,
@@ -54,6 +61,7 @@ export class BackupSession implements Session<BackupStep> {
 
   async apply(step: BackupStep): Promise<void> {
     this.#isFirstTry = step.do === 'once';
+    if (this.#hasManyFiles && growsWithEachFile(step)) return;
     if (!this.#isFirstTry && step.do !== 'changeData') await this.#fill();
     this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
@@ -97,6 +105,11 @@ export class BackupSession implements Session<BackupStep> {
   }
 
   async heal(): Promise<void> {
+    // What follows a fault that the job does not promise to survive would be held against it.
+    if (this.run.view(Runs).isExcused) {
+      this.run.isReusable = false;
+      return;
+    }
     if (this.#isRecovering && !this.#canSkipRecovery()) await this.#recover();
     await this.#store.allowAll();
     this.#isRecovering = false;
@@ -146,7 +159,11 @@ export class BackupSession implements Session<BackupStep> {
   async #changeData(nights: NightlyChanges): Promise<void> {
     this.run.isReusable = false;
     for (const changes of nights) {
-      await this.run.call('changeData', () => this.driver.changeData?.(changes));
+      const isVaried = await this.run.call('changeData', () => this.driver.changeData?.(changes));
+      if (isVaried === false)
+        observed.notInjected.record(this.run, notInjected('varied-data', 'the data has not changed'));
+      observed.traits.record(this.run, [...new Set(changes.map((change) => traitOf(change) ?? 'other'))]);
+      this.#hasManyFiles ||= changes.some(({ is }) => is === 'files');
       await this.#recover(1);
     }
   }

@@ -37,6 +37,8 @@ export const sourceWords: Readonly<Record<SourceFault, string>> = {
   unreachable: 'the database refuses connections',
   dying: 'the database dies halfway through the dump',
   changing: 'the source changes during the run',
+  'unreadable-folder': 'a folder of the source cannot be entered',
+  'linked-source': 'the source is a symbolic link to its folder',
 };
 
 /** Completes "while ...". */

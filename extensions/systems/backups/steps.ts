@@ -5,7 +5,7 @@
 
 import * as fc from 'fast-check';
 import { between, listOf, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
-import { changeSchema, fewerChanges, type NightlyChanges, randomChanges } from './data.ts';
+import { changeSchema, fewerChanges, type NightlyChanges, randomChanges, withoutSorts } from './data.ts';
 import {
   type Backups,
   type FaultName,
@@ -228,11 +228,11 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
   });
   // The empty snapshots of an empty source would hide the damage of later steps.
   const breaks = sourceFaults
-    .filter((fault) => fault !== 'empty')
+    .filter((fault) => fault !== 'empty' && !driver.unpromised?.includes(fault))
     .map((fault) => ({ do: 'breakSource', fault }) as const);
   const changes = fc.record({
     do: fc.constant('changeData' as const),
-    nights: randomChanges(driver.source ?? 'folder'),
+    nights: randomChanges(driver.source ?? 'folder').map((nights) => withoutSorts(nights, driver.without)),
   });
   const any: fc.Arbitrary<BackupStep> = fc.oneof(
     { weight: 3, arbitrary: fc.constant({ do: 'backup' } as const) },

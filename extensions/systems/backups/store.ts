@@ -4,9 +4,11 @@
  */
 
 import { flag, listOf, natural, open, optional, words } from '../../../model/util/schema.ts';
+import { durations } from '../../host/durations.ts';
 import { answerOf } from '../history/answers.ts';
 import { DriverError, type Run, Stopped } from '../history/run.ts';
 import { Repository } from './checks/repository.ts';
+import { Runs } from './checks/runs.ts';
 import type { Backups, Snapshot, StoreRequest } from './driver.ts';
 import { observed, waits } from './observations.ts';
 import type { Denial } from './steps.ts';
@@ -32,6 +34,12 @@ export class WatchedStore {
 
   get isFaulty(): boolean {
     return this.#denying.size > 0;
+  }
+
+  /** The deadline of one command. */
+  get commandMs(): number {
+    const { settleMs } = this.run;
+    return this.run.view(Runs).traits.has('large') ? durations.backups.withLargeData(settleMs) : settleMs;
   }
 
   async change(step: Denial): Promise<void> {
@@ -91,7 +99,7 @@ export class WatchedStore {
 
   /** The deadline of a job file is for one command, and each snapshot needs one. */
   #tryToList(slack = 2): Promise<readonly Snapshot[] | undefined> {
-    const ms = slack * this.run.settleMs * (this.driver.renewSource ? this.repository.restorable.length + 2 : 1);
+    const ms = slack * this.commandMs * (this.driver.renewSource ? this.repository.restorable.length + 2 : 1);
     return this.run.attempt('list', async () => asListing(await this.driver.list()), ms);
   }
 

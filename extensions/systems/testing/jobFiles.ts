@@ -13,9 +13,11 @@ import { backupJob } from '../backups/job/open.ts';
 import { checkSystem, type SystemOptions } from '../runner/checkSystem.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 
-/** Writes a job file with one line for each key, and reads it. */
+/** Writes a job file with one line for each key, and reads it. Unless `clock` is given, even as undefined, it needs no trial run. */
 export function jobOf(keys: object, folder = tempFolder()): OpenSystem<Backups> {
-  const lines = Object.entries(keys).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+  const lines = Object.entries({ ...keys, ...(!('clock' in keys) && { clock: 'moved' }) }).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}: ${JSON.stringify(value)}`,
+  );
   writeFileSync(join(folder, 'job.yaml'), lines.join('\n'));
   return backupJob(join(folder, 'job.yaml'));
 }

@@ -14,6 +14,7 @@ import { Runs } from './runs.ts';
 
 const NIGHTS_LOST = 'nights of data lost';
 const OTHER_HARM = 'other harm';
+const NOT_RESTORED = 'not restored';
 /** More than any number of nights. */
 const ALL = 1_000_000;
 
@@ -52,7 +53,7 @@ function happenedIn({ latest, denying, hasVariedData }: Runs): string {
 }
 
 function otherHarm({ damaged, hasLost, hasLostNewest }: Repository): readonly [text: string, harm: number] {
-  if (damaged?.isIncomplete) return ['a backup differs from its source', 3];
+  if (damaged?.isIncomplete || damaged?.isOnlyLink) return ['a backup differs from its source', 3];
   if (hasLost && !hasLostNewest) return ['an older backup is lost', 2];
   return damaged ? ['a partial backup is listed', 1] : ['none', 0];
 }
@@ -80,6 +81,13 @@ export const costs: Checker = (context) => {
     const lines = [began, line];
     const restore = observed.restore.in(event);
     if (restore) context.incident('a restore met an error or a full disk', costsOfRestore(restore, line));
+    if (runs.isExcused) {
+      const lacks = repository.hasLatest
+        ? cost(NOT_RESTORED, 'nothing', 0, lines)
+        : cost(NOT_RESTORED, 'the data', 1, lines);
+      if (observed.listing.in(event)) context.incident(`${happenedIn(runs)} (not promised)`, [lacks]);
+      return;
+    }
     if (event.type === 'waited' && event.for === waits.listing && event.isLate && saved.size > 0)
       context.incident(happenedIn(runs), [cost(NIGHTS_LOST, 'all', ALL, lines)]);
     if (!observed.listing.in(event)?.isAtRest) return;
@@ -90,7 +98,7 @@ export const costs: Checker = (context) => {
       nightsLost(lines),
       cost(OTHER_HARM, ...otherHarm(repository), lines),
       ...(runs.hasVariedData && !disturbance
-        ? [cost('not restored', sorts.join(', ') || 'nothing', sorts.length, lines)]
+        ? [cost(NOT_RESTORED, sorts.join(', ') || 'nothing', sorts.length, lines)]
         : []),
     ]);
   };

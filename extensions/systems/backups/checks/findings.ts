@@ -4,6 +4,7 @@
  */
 
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
+import { type DataTrait, dataTraits } from '../data.ts';
 import { observed } from '../observations.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
@@ -13,6 +14,19 @@ const causes = {
   calm: ['without any fault'],
   incomplete: ['without any fault', 'if that is meant, see `notPromised`'],
   varied: ['with varied data'],
+  large: ['with large data', 'look for a limit on the length of a line, of a command or of a listing'],
+  old: [
+    'with old data',
+    'do not go by times that were copied from the source: `touch` each new backup, and save files of any age',
+  ],
+  databases: [
+    'since the job leaves out a database for its name',
+    'compare whole names, as by `grep -vx`, and quote them',
+  ],
+  'linked-source': [
+    'since the job saves a link and not the data behind it',
+    'follow the link, as by `tar -h` or by a path that ends with `/.`',
+  ],
   machine: [
     'since a restore needs the lost machine',
     'if you keep a copy of a key elsewhere, name it under `keptElsewhere`',
@@ -65,7 +79,7 @@ const harms = [
 ] as const;
 
 /** The faults that are the cause of whatever goes wrong under them. */
-const telling = ['power', 'empty', 'overlap', 'changing', 'short-pages', 'late-restore'] as const;
+const telling = ['power', 'empty', 'overlap', 'changing', 'short-pages', 'late-restore', 'linked-source'] as const;
 
 /** The kinds of violation that a listing shows about the backups themselves. The kind of any other stands for its cause. */
 const OF_BACKUPS = /^(snapshot lost|listed snapshot|success without)/;
@@ -94,7 +108,7 @@ export class Findings implements View {
   fail(violation: Violation): void {
     const { context } = this;
     const { cause: fault, point } = this.#runs;
-    if (!context.isChecked(violation.property)) return;
+    if (!context.isChecked(violation.property) || this.#runs.isExcused) return;
     const cause = this.#causeOf(violation);
     const blamed = cause === 'incomplete' ? undefined : fault;
     const lines = [...(blamed ? [blamed.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
@@ -120,9 +134,10 @@ export class Findings implements View {
     const harm = this.#harmOf(violation, cause);
     const gravity = harm === undefined ? gravityOf(property) : harms.indexOf(harm);
     if (cause === undefined) return { ...violation, cause: { name: `${property}: ${kind}`, gravity } };
-    const explainedBy = this.#explaining(cause);
+    const explainedBy = [...this.#explaining(cause), ...this.#traits.filter((trait) => trait !== cause)];
     // A backup that lacks data replaces no other, so the losses that follow from that tell less than the lack itself.
-    const tellsLess = harm === undefined || (cause === 'incomplete' && property !== 'SP-3');
+    const tellsLess =
+      harm === undefined || (isOfData(cause) && property !== 'SP-3' && this.#repository.damaged !== undefined);
     const rank = 10 * (gravity + (tellsLess ? harms.length : 0) + 2 * harms.length * explainedBy.length);
     return {
       ...violation,
@@ -138,7 +153,9 @@ export class Findings implements View {
     if (cause === 'restore') return 'a restore reports success with less data';
     if (property === 'SN-25') return 'a run reports success without a backup';
     if (property === 'SP-3')
-      return cause === 'incomplete' ? 'a backup differs from its source' : 'a partial backup is listed';
+      return isOfData(cause) || cause === 'linked-source'
+        ? 'a backup differs from its source'
+        : 'a partial backup is listed';
     if (property !== 'SN-2') return undefined;
     if (restorable.length === 0 || !OF_BACKUPS.test(kind)) return 'no backup is left';
     return hasLostNewest ? 'the newest backup is lost' : 'an older backup is lost';
@@ -152,11 +169,17 @@ export class Findings implements View {
     if (kind === RESTORE_KIND) return 'restore';
     if (!OF_BACKUPS.test(kind) && !(property === 'SN-1' && this.#isAtListing)) return undefined;
     const isInRun = cause?.run === latest.line;
-    if (damaged?.isIncomplete && !isInRun && !hasChangedInPlace) return 'incomplete';
-    if (cause === undefined) return this.#runs.hasVariedData && !hasChangedInPlace ? 'varied' : 'calm';
+    const onlyTrait = this.#runs.traits.size === 1 ? this.#traits[0] : undefined;
+    if (damaged?.isOnlyLink) return 'linked-source';
+    if (damaged?.isIncomplete && !isInRun && !hasChangedInPlace) return onlyTrait ?? 'incomplete';
+    if (cause === undefined) return this.#runs.hasVariedData && !hasChangedInPlace ? (onlyTrait ?? 'varied') : 'calm';
     // Until the job has cleaned up once without a fault, the fault may have nothing to do with the loss of an older backup.
     if (hasLost && !this.#hasCleanedUp && (hasLatest || cause.fault === 'overlap')) return 'unclear';
     return telling.find((each) => each === cause.fault) ?? (isInRun ? this.#causeInRun() : 'misled');
+  }
+
+  get #traits(): readonly DataTrait[] {
+    return dataTraits.filter((trait) => this.#runs.traits.has(trait));
   }
 
   /** The cause of what a run has left that has met an error or a kill. */
@@ -172,7 +195,8 @@ export class Findings implements View {
   #explaining(cause: Cause): readonly Cause[] {
     const { hasLost, damaged } = this.#repository;
     if (cause === 'varied') return ['calm'];
-    if (['calm', 'incomplete', 'machine', 'volume', 'restore'].includes(cause)) return [];
+    if (cause !== 'incomplete' && isOfData(cause)) return damaged ? [] : ['calm'];
+    if (['calm', 'incomplete', 'machine', 'volume', 'restore', 'linked-source'].includes(cause)) return [];
     const ofData: readonly Cause[] = damaged?.isIncomplete ? ['incomplete'] : [];
     if (cause === 'unclear') return ['calm', 'misled', 'early', ...telling, ...ofData];
     const isCutShort = cause === 'power' && this.#runs.latest.hit !== undefined;
@@ -203,10 +227,17 @@ export class Findings implements View {
       return 'the job deletes the backup that it has just made';
     if (success && !hasLatest && source === 'sqlite')
       return 'the latest rows are in the write-ahead log; save the database by `.backup` or `VACUUM INTO`';
+    if (success && this.#repository.finished === 0)
+      return 'not even the first backup restores; if it does on your machine, compare `list`, `restore` and `paths` with what you have there';
     // A program that reads the real clock takes all runs for those of one day.
     const isTiered = property === 'SN-2' && Boolean(keepDaily || keepWeekly || keepMonthly);
-    return isTiered ? 'if the job takes its dates neither from `date` nor from $NOW, it sees no day pass' : undefined;
+    return isTiered ? 'if a program of the job asks the system for the date, declare `clock: faked`' : undefined;
   }
+}
+
+/** Whether a cause lies in the data, of which a backup then lacks a part. */
+function isOfData(cause: Cause | undefined): boolean {
+  return cause === 'incomplete' || dataTraits.some((trait) => trait === cause);
 }
 
 /** The kind of the violation of a restore that has met a fault. */

@@ -16,6 +16,8 @@ const property = (id: string, title: string): SystemProperty => ({ id, title, su
 
 function exemption(driver: Backups, id: string): Exemption | undefined {
   if (goalsOf(driver).some(({ properties }) => properties.includes(id))) return undefined;
+  const whyUnmoved = driver.without?.clock;
+  if (whyUnmoved && !driver.keepsAll && id !== 'SP-10') return { status: 'not checked', reason: whyUnmoved };
   const reason = driver.keepsAll && id !== 'SP-10' ? 'the job never deletes' : 'no scenario fits this system';
   return { status: 'not applicable', reason };
 }

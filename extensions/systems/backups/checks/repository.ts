@@ -4,6 +4,7 @@
  */
 
 import { isExpired } from '../../../../model/retention/rules.ts';
+import { isObject } from '../../../../model/util/json.ts';
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { ComparedSnapshot } from '../driver.ts';
@@ -49,6 +50,7 @@ export class Repository implements View {
   hasEmptySnapshots = false;
   readonly retention: Retention;
   readonly #firstDay: number;
+  readonly #seesDaysPass: boolean;
   readonly #runs: Runs;
   readonly #finished = new Map<string | number, Finished>();
   /** Those that are there, or should be. */
@@ -70,6 +72,7 @@ export class Repository implements View {
       ...Object.fromEntries(counts),
     });
     this.#firstDay = Number(driver.firstDay ?? 0);
+    this.#seesDaysPass = !(isObject(driver.without) && driver.without.clock);
     this.#runs = context.view(Runs);
   }
 
@@ -211,6 +214,8 @@ export class Repository implements View {
     const shortage = `before ${counted(keep, 'newer snapshot')} could be restored`;
     if (newer.length < keep) return shortage;
     if (withoutCopies(newer, this.#disturbed).length < keep) return `${shortage} (copies count once)`;
+    // A job that sees no day pass takes all its backups for those of one day.
+    if (!this.#seesDaysPass) return undefined;
     if (this.#ageOf(rank) < days) return `before it was ${counted(days, 'day')} old`;
     return tiers.flatMap((tier) => this.#whyTierNeeds(rank, tier) ?? [])[0];
   }

@@ -7,6 +7,7 @@ import type { GridCell } from '../../../../engine/search/index.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import type { Step } from '../../scenarios/check.ts';
+import type { DataTrait } from '../data.ts';
 import type { DiskCrash, RequestFault } from '../driver.ts';
 import { type FaultyRestore, observed, type RunBegins, type SeenRequest } from '../observations.ts';
 import { type BackupStep, faultNameOf, isMoment, START } from '../steps.ts';
@@ -77,6 +78,10 @@ export class Runs implements View {
   scenario: readonly Step[] = [];
   /** Whether the source has more than its plain data. */
   hasVariedData = false;
+  /** The traits of the changes that the data has got. */
+  readonly traits = new Set<DataTrait | 'other'>();
+  /** Whether the job has met a fault that it does not promise to survive. Nothing after that is judged. */
+  isExcused = false;
   #next: Partial<ReturnType<typeof observed.point.in>>;
   /** The steps that do what a sweep did last. */
   #steps: readonly BackupStep[] | undefined;
@@ -156,6 +161,7 @@ export class Runs implements View {
     if (crash) this.#crash(crash, line);
     if (deleted) this.#meet(`a restore deleted ${deleted.join(', ')}`, line);
     if (restore) this.#restored(restore, line);
+    for (const trait of observed.traits.in(event) ?? []) this.traits.add(trait);
     if (observed.spared.in(event)) this.latest.wasSpared = true;
     if (!observed.refusals.in(event)) return;
     this.latest.wasDenied = true;
@@ -172,6 +178,8 @@ export class Runs implements View {
     // Before the first run there is no backup that could age.
     if (isRun && begun.days > 1 && begun.version !== undefined && this.count > 1) this.#pause(begun.days);
     if (disturbance?.do === 'loseMachine') this.#meet('the machine was lost', line);
+    this.isExcused ||=
+      disturbance?.do === 'breakSource' && [this.context.header.driver.unpromised].flat().includes(disturbance.fault);
     if (disturbance?.do === 'breakSource') this.#meet(sourceWords[disturbance.fault], line);
     if (disturbance?.do === 'fillTemp') this.#meet(tempWords(disturbance.bytes), line);
     if (disturbance?.do === 'restoreLate') this.#meet(`no run came for ${begun.days} days`, line);

@@ -5,7 +5,7 @@
 
 export const DAY_MS = 86_400_000;
 
-/** Moves `date`, $NOW and the times of objects. A program that asks the operating system still gets the real time. */
+/** Moves `date`, $NOW and the times of objects. A program that asks the operating system needs libfaketime to follow. */
 export class JobClock {
   /** How many days have passed. They are counted even if the clock is not moved. */
   day = 0;
@@ -15,10 +15,14 @@ export class JobClock {
   /** The year ends within the first nights, which shows dates that are sorted wrongly. */
   readonly #firstMs = Date.UTC(new Date().getUTCFullYear() + 1, 11, 24, 2);
 
-  /** @param horizonDays the age after which no backup has to stay; 0 if backups do not expire by age. */
+  /**
+   * @param horizonDays the age after which no backup has to stay; 0 if backups do not expire by age.
+   * @param library the path of libfaketime, if the job runs under it.
+   */
   constructor(
     readonly isMoved: boolean,
     readonly horizonDays: number,
+    readonly library?: string,
   ) {
     this.advance(0);
   }
@@ -30,6 +34,22 @@ export class JobClock {
 
   get nowMs(): number {
     return Date.now() + this.offsetMs;
+  }
+
+  /**
+   * The words that go before a command, so that its programs see this clock. Whether libfaketime changes the times of
+   * files depends on its release and on the C library, so it must leave them alone, and the kit sets them itself.
+   */
+  get words(): readonly string[] {
+    if (this.library === undefined) return [];
+    const variables = [
+      `LD_PRELOAD=${this.library}`,
+      `FAKETIME=+${this.offsetMs / 1000}`,
+      'NO_FAKE_STAT=1',
+      'FAKE_UTIME=0',
+    ];
+    // The first program under the library gets a further variable from it, which would hide all others from it in bash.
+    return ['env', ...variables, 'env'];
   }
 
   /** Each night begins a few seconds later than the last, so that the time of day differs too. */
@@ -51,9 +71,23 @@ export class JobClock {
   }
 }
 
-/** Whether a name has today's real date or the real time in whole seconds, so that two runs in one second would share it. */
+/** Whether a name has the date of some time in one of the usual orders, or about that time in seconds or milliseconds. */
+export function hasDateOf(name: string, timeMs: number): boolean {
+  const [year = '', month, day] = new Date(timeMs).toISOString().slice(2, 10).split('-');
+  const lastYear = `(20)?${year}`;
+  const orders = [
+    [year, month, day],
+    [day, month, lastYear],
+    [month, day, lastYear],
+  ];
+  const seconds = name.match(/(?<!\d)\d{10}(?=(\d{3})?(?!\d))/g) ?? [];
+  return (
+    orders.some((parts) => new RegExp(parts.join('\\D?')).test(name)) ||
+    seconds.some((each) => Math.abs(1000 * Number(each) - timeMs) < DAY_MS)
+  );
+}
+
+/** Whether a name has today's real date or the real time, so that two runs in one second might share it. */
 export function hasRealTime(name: string, nowMs = Date.now()): boolean {
-  const today = new Date(nowMs).toISOString().slice(2, 10).replaceAll('-', '\\D?');
-  const seconds = name.match(/(?<!\d)\d{10}(?!\d)/g) ?? [];
-  return new RegExp(today).test(name) || seconds.some((each) => Math.abs(1000 * Number(each) - nowMs) < DAY_MS);
+  return hasDateOf(name, nowMs);
 }

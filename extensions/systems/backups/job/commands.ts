@@ -1,6 +1,6 @@
 /**
  * Runs the commands of a backup job file, and tells a mistake in that file from a flaw of the job. A command that fails
- * or misbehaves in the first runs, before any fault, is reported as a `JobError` with hints at the likely cause.
+ * in the first run, before any fault, is reported as a `JobError` with hints at the likely cause.
  */
 
 import { messageOf } from '../../../../fixtures/errors.ts';
@@ -9,12 +9,16 @@ import { hasRealTime } from './clock.ts';
 import { JobError } from './errors.ts';
 import type { Workplace } from './fence/workplace.ts';
 import { hasDatabase, type LoadedJob } from './file.ts';
+import { type FirstNight, mistakeOf, OF_A_SERVICE } from './firstNight.ts';
 import type { CommandName, JobShell } from './shell.ts';
 import type { Variables } from './sources/source.ts';
 import type { JobStore } from './stores/store.ts';
 
-/** How programs say that they have not reached systemd, Docker or a local server. */
-const OF_A_SERVICE = /\.sock\b|\bsocket\b|\bsystemd\b|connect to (\w+ )*bus/i;
+/** What the copies of one job file know together. */
+export interface Siblings {
+  /** Whether a backup of one of them has restored, which shows that the file is right. */
+  haveWorked: boolean;
+}
 
 /** One for each open job. */
 export class JobCommands {
@@ -23,26 +27,36 @@ export class JobCommands {
   /** Whether the names of the first backup have come from the real clock. */
   usesRealTime = false;
   #first: ComparedSnapshot | undefined;
-  /** Whether a listing has shown that the three commands work together. */
+  /** Whether a listing of this copy has shown that the three commands work together. */
   #hasWorked = false;
+  #bytesElsewhere: number | undefined;
+  #listFailure: string | undefined;
 
   constructor(
     private readonly loaded: LoadedJob,
     private readonly shell: JobShell,
     private readonly place: Workplace,
     private readonly store: JobStore,
+    private readonly siblings: Siblings,
   ) {}
 
-  /** @throws JobError if the command fails before the job has worked once. */
+  /** @throws JobError if a command fails before the job has worked once. `checkListing` judges a `list` or `restore` that does. */
   async run(name: CommandName, more: Variables = {}, words: readonly string[] = []): Promise<string> {
+    const { overlay } = this.place;
+    const usedBefore = name === 'backup' && !this.#hasWorked ? overlay?.usedBytes : undefined;
     try {
-      return await this.shell.run(name, { RUN: `${this.runs}`, ...more }, words);
+      const output = await this.shell.run(name, { RUN: `${this.runs}`, ...more }, words);
+      if (overlay && usedBefore !== undefined) this.#bytesElsewhere = overlay.usedBytes - usedBefore;
+      return output;
     } catch (error) {
-      if (this.#hasWorked) throw error;
-      const given = more.SNAPSHOT === undefined ? '' : ` and with SNAPSHOT="${more.SNAPSHOT}"`;
-      throw new JobError(
-        `without any fault${given}, ${messageOf(error)}${this.#hints([name], more)}${this.#hintFor(error)}`,
-      );
+      if (this.#hasWorked || name === 'restore') throw error;
+      if (name === 'list') {
+        // `grep` fails on an empty store.
+        this.#listFailure = messageOf(error).replace(/^list \(.*?\) /, '');
+        return '';
+      }
+      if (this.siblings.haveWorked && name === 'backup') throw error;
+      throw new JobError(`without any fault, ${messageOf(error)}${this.#hints([name])}${this.#hintFor(error)}`);
     }
   }
 
@@ -52,33 +66,49 @@ export class JobCommands {
   }
 
   /** @throws JobError if one of the first listings shows a mistake. */
-  checkListing(snapshots: readonly ComparedSnapshot[]): void {
+  checkListing(
+    snapshots: readonly ComparedSnapshot[],
+    seen: Pick<FirstNight, 'mayHaveReadSource' | 'readByRestores'>,
+  ): void {
     const [first, second] = snapshots;
-    if (!this.#hasWorked) this.#expectFirst(snapshots);
+    if (!this.#hasWorked) this.#expectFirst(snapshots, seen);
     else if (first && !second && this.#isReused(first))
-      throw new JobError(`two runs got the id "${first.id}" from the real clock; take it from \`date\`, $NOW or $RUN`);
+      throw new JobError(
+        `two runs got the id "${first.id}" from the real clock; take it from \`date\`, $NOW or $RUN, or install libfaketime`,
+      );
   }
 
   #isReused({ id, restorable, version }: ComparedSnapshot): boolean {
     return id === this.#first?.id && restorable && version !== this.#first.version && hasRealTime(id);
   }
 
-  #expectFirst(snapshots: readonly ComparedSnapshot[]): void {
+  #expectFirst(
+    snapshots: readonly ComparedSnapshot[],
+    seen: Pick<FirstNight, 'mayHaveReadSource' | 'readByRestores'>,
+  ): void {
+    const { store, siblings } = this;
     const [first] = snapshots;
-    const mistake = (name: CommandName, what: string): JobError => {
-      const hints = this.#hints(['backup', name], name === 'restore' ? this.#ofRestore() : {});
-      return new JobError(`after the first run, ${name} (${this.loaded.placeOf(name)}) ${what}${hints}`);
-    };
     // A job that deletes what it has just saved is set up rightly, and shows a flaw.
-    if (first === undefined && this.store.isEmptied) return;
-    if (this.store.names.length === 0) throw mistake('backup', `has stored nothing in ${this.store.description}`);
-    if (first === undefined) throw mistake('list', 'prints nothing');
-    // A restore that gives a part of the source is set up rightly, and shows a flaw.
-    if (snapshots.every(({ version }) => version === undefined))
-      throw mistake('restore', `of "${first.id}" fails: ${first.problem}`);
+    if (first === undefined && store.isEmptied) return;
+    const mistake = siblings.haveWorked
+      ? undefined
+      : mistakeOf({
+          ...seen,
+          snapshots,
+          store,
+          bytesElsewhere: this.#bytesElsewhere,
+          listFailure: this.#listFailure,
+          errorsOf: (name) => this.shell.errorsOf(name),
+          hintsFor: (names) => this.#hints(names),
+        });
+    if (mistake)
+      throw new JobError(
+        `after the first run, ${mistake.command} (${this.loaded.placeOf(mistake.command)}) ${mistake.what}`,
+      );
+    if (first === undefined || snapshots.every(({ version }) => version === undefined)) return;
     this.#first = first;
-    this.usesRealTime = [first.id, ...this.store.names].some((name) => hasRealTime(name));
-    this.#hasWorked = true;
+    this.usesRealTime = [first.id, ...store.names].some((name) => hasRealTime(name));
+    this.#hasWorked = siblings.haveWorked = true;
   }
 
   #ofRestore(): Variables {
@@ -93,8 +123,9 @@ export class JobCommands {
   }
 
   /** The likely causes of a failure of these commands, each as a further sentence. */
-  #hints(names: readonly CommandName[], more: Variables): string {
-    const unset = new Set(names.flatMap((name) => this.shell.unsetIn(name, { RUN: '', ...more })));
+  #hints(names: readonly CommandName[]): string {
+    const givenTo = (name: CommandName): Variables => ({ RUN: '', ...(name === 'restore' && this.#ofRestore()) });
+    const unset = new Set(names.flatMap((name) => this.shell.unsetIn(name, givenTo(name))));
     const hints = [...unset].map((variable) => {
       const remedy = variable === 'BACKUP_DIR' ? 'say `store: folder`' : 'give it a value under `env`';
       return `$${variable} is empty, since the job gets none of your variables; ${remedy}`;

@@ -47,7 +47,7 @@ export interface JobFile {
   readonly overlaps?: boolean;
   readonly source?: 'folder' | 'file' | 'postgres' | 'mysql' | 'sqlite';
   readonly sample?: string;
-  readonly restores?: readonly (typeof optionalSorts)[number][];
+  readonly restores?: readonly ((typeof optionalSorts)[number] | 'linked-source')[];
   readonly keptElsewhere?: readonly string[];
   readonly consistent?: boolean;
   readonly writer?: string;
@@ -57,7 +57,7 @@ export interface JobFile {
   readonly paths?: Readonly<Record<string, string>>;
   readonly bucket?: string;
   readonly prefix?: string;
-  readonly clock?: 'moved' | 'real';
+  readonly clock?: 'moved' | 'faked' | 'real';
   readonly settleSeconds?: number;
   readonly sweepSeconds?: number;
   readonly jobs?: number;
@@ -118,7 +118,10 @@ export const jobSchema = closed<JobFile>({
     'A folder or an SQL file of your own, a copy of which one scenario adds to the source.',
     text(4096, 1),
   ),
-  restores: optional('What a restore gives back beside the content.', listOf(oneOf(optionalSorts))),
+  restores: optional(
+    'What a restore gives back beside the content.',
+    listOf(oneOf([...optionalSorts, 'linked-source'])),
+  ),
   keptElsewhere: optional(
     'Files or folders, such as a key, that you still have when the machine is lost.',
     listOf(text(4096, 1), 100),
@@ -140,7 +143,10 @@ export const jobSchema = closed<JobFile>({
     matching('^[a-z0-9][a-z0-9-]*(\\.[a-z0-9-]+)*[a-z0-9-][a-z0-9]$', 63),
   ),
   prefix: optional("What all the job's keys begin with; found from its requests when absent.", text(500)),
-  clock: optional('`real` keeps the kit from moving `date`, $NOW and the times of objects.', oneOf(['moved', 'real'])),
+  clock: optional(
+    '`moved`: the job takes its dates from `date`, $NOW or the times of its backups. `faked`: it runs under libfaketime. `real`: no clock is moved. When absent, a trial run decides.',
+    oneOf(['moved', 'faked', 'real']),
+  ),
   settleSeconds: optional(
     'The longest that a command, or the expiry of a lock, may take; 30 when absent.',
     between(1, 3600),

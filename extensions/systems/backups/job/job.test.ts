@@ -80,7 +80,7 @@ describe.runIf(process.platform === 'linux')('a job that writes to a bucket', { 
   test.each([
     [{ backup: 'echo no such table >&2; exit 3' }, /job.yaml:2\) ended with exit code 3: no such table/],
     [{ list: 'true' }, /job.yaml:3\) prints nothing/],
-    [{ list: 'echo 3107 latest', restore: 'false' }, /SNAPSHOT="3107 latest", restore .*job.yaml:4/],
+    [{ list: 'echo 3107 latest', restore: 'false' }, /job.yaml:4\) of "3107 latest" fails: it ended with exit code 1/],
     [{ restore: 'true' }, /job.yaml:4\) of "latest" fails: the restore gives nothing/],
     [{ backup: 'curl -fsS -T $SOURCE $TARGET' }, /\$TARGET is empty.*under `env`/],
     [{ backup: 'test -n "$BACKUP_DIR"' }, /\$BACKUP_DIR is empty.*`store: folder`/],

@@ -26,6 +26,8 @@ export class Listings {
   #last: readonly ComparedSnapshot[] | undefined;
   #underWay: Promise<readonly ComparedSnapshot[]> | undefined;
   #isSnapshotHonoured = false;
+  /** What the latest restore has read in the store, even if it has failed. */
+  #read: readonly string[] = [];
 
   constructor(
     private readonly commands: JobCommands,
@@ -97,7 +99,10 @@ export class Listings {
     if (ids.length > MOST_SNAPSHOTS)
       throw new JobError(`list prints ${ids.length} lines, and the limit is ${MOST_SNAPSHOTS}`);
     const snapshots = await this.#restores.of(ids);
-    this.commands.checkListing(snapshots);
+    this.commands.checkListing(snapshots, {
+      mayHaveReadSource: this.source.mayHaveBeenRead,
+      readByRestores: this.#read,
+    });
     await this.#expectChoice(snapshots);
     // A search for leftovers may fail on a damaged snapshot, which is the finding.
     const leftovers = snapshots.every(({ restorable }) => restorable) ? linesOf(await this.#leftovers()) : [];
@@ -131,11 +136,10 @@ export class Listings {
   }
 
   async #restore(id: string): Promise<Restored> {
-    let prefixes: readonly string[] = [];
+    const prefixes: string[] = [];
+    this.#read = prefixes;
     try {
-      const result = await this.restoreBy(id, async (command) => {
-        prefixes = await this.store.watchReads(command);
-      });
+      const result = await this.restoreBy(id, (command) => this.store.watchReads(command, prefixes));
       return { result, prefixes };
     } catch (error) {
       if (error instanceof JobError) throw error;

@@ -5,6 +5,7 @@
 
 import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durations } from '../../../host/durations.ts';
 import type { Interceptor, SourceFault } from '../driver.ts';
 import { START } from '../steps.ts';
 import { type Call, CallGate } from './calls/gate.ts';
@@ -12,6 +13,7 @@ import { DAY_MS, type JobClock } from './clock.ts';
 import type { JobCommands } from './commands.ts';
 import { entryAt } from './fence/layout.ts';
 import type { Workplace } from './fence/workplace.ts';
+import { bypassesLibraries } from './libfaketime.ts';
 import type { JobShell } from './shell.ts';
 import type { JobSource } from './sources/source.ts';
 import type { JobStore } from './stores/store.ts';
@@ -28,6 +30,8 @@ export interface Surroundings {
 
 /** The driver's `renewSource` and `backup`. */
 export class Nights {
+  /** The first program that libfaketime cannot reach, of those whose starts were intercepted. */
+  bypassing: string | undefined;
   #underWay = 0;
   #fault: SourceFault | undefined;
   #lastRequestMs = 0;
@@ -88,6 +92,8 @@ export class Nights {
     const { path } = call.pathOf(0, undefined, 'kept');
     // A search of the PATH tries each of its folders.
     if (entryAt(this.its.place.outside(path)) === undefined) return;
+    if (bypassesLibraries(this.its.place.outside(call.pathOf(0, undefined, 'followed').path)))
+      this.bypassing ??= basename(path);
     this.#lastRequestMs = Date.now();
     const serve = async () => ({ status: 0, changed: [] });
     await this.#ofPrograms?.({ text: `${START}${basename(path)}`, kind: 'start', serve });
@@ -96,6 +102,8 @@ export class Nights {
   /** Where the names of backups come from the real clock, each run gets a second of its own. */
   async #nextSecond(): Promise<void> {
     if (!this.its.clock.isMoved || this.its.commands.usesRealTime)
-      await sleep(Math.max(0, 1000 * Math.floor(this.#lastRequestMs / 1000) + 1020 - Date.now()));
+      await sleep(
+        Math.max(0, 1000 * Math.floor(this.#lastRequestMs / 1000) + durations.backups.nextSecondMs - Date.now()),
+      );
   }
 }

@@ -6,15 +6,18 @@
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
+import { durations } from '../../../host/durations.ts';
 import { Processes } from '../../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../../host/processes/secrets.ts';
 import type { OpenSystem } from '../../scenarios/driver.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
+import { omissibleSorts } from '../data.ts';
 import { type Backups, faultNames, type RetentionPromise } from '../driver.ts';
 import { backups } from '../kind.ts';
 import { Retention } from '../retention.ts';
 import { JobClock } from './clock.ts';
-import { JobCommands } from './commands.ts';
+import { type ClockChoice, chooseClock, type OpenJob } from './clockChoice.ts';
+import { JobCommands, type Siblings } from './commands.ts';
 import { JobError } from './errors.ts';
 import { FailingRestores } from './failingRestores.ts';
 import { Workplace } from './fence/workplace.ts';
@@ -48,19 +51,37 @@ export function backupJob(path: string): OpenSystem<Backups> {
     if (!warnings.has(warning)) process.stderr.write(`warning: ${warning}\n`);
     warnings.add(warning);
   };
-  return () => open({ job, folder: dirname(resolve(path)), placeOf }, warn);
+  const loaded = { job, folder: dirname(resolve(path)), placeOf };
+  const siblings = { haveWorked: false };
+  const openWith = (choice: ClockChoice) => open(loaded, choice, siblings, warn);
+  let choosing: Promise<ClockChoice> | undefined;
+  return async () => {
+    choosing ??= chooseClock(loaded, new Retention(retentionOf(job)).horizonDays > 0, openWith).catch(
+      (error: unknown) => {
+        // The run that has made the trial may have been stopped.
+        choosing = undefined;
+        throw error;
+      },
+    );
+    return (await openWith(await choosing)).driver;
+  };
 }
 
-async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise<Backups> {
+async function open(
+  loaded: LoadedJob,
+  wanted: ClockChoice,
+  siblings: Siblings,
+  warn: (warning: string) => void,
+): Promise<OpenJob> {
   const { job } = loaded;
   noteSecretsOfCommands([job.setup, job.backup, job.list, job.restore, job.unlock, job.leftovers, job.writer], job.env);
   const processes = new Processes();
-  const whyUnmoved = await clockProblem(job, processes);
-  const { horizonDays, isTiered } = new Retention(retentionOf(job));
-  if (isTiered && whyUnmoved) throw new JobError(`tiers need a clock that the kit moves, but ${whyUnmoved}`);
-  const clock = new JobClock(whyUnmoved === undefined, horizonDays);
+  const { isMoved, library, problem: whyUnmoved } = await possibleOf(wanted, processes);
+  const clock = new JobClock(isMoved, new Retention(retentionOf(job)).horizonDays, library);
   const place = await Workplace.open(loaded, processes);
   place.warnings.forEach(warn);
+  if (library && !place.overlay)
+    throw new JobError(`libfaketime needs an overlay for its shared memory (${place.overlayProblem})`);
   if (clock.isMoved) await installTimePrograms(place, job.store === 'folder');
   const shell = new JobShell(loaded, processes, place, clock);
   const noGate = await shell.gateObstacle();
@@ -70,13 +91,13 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
     : BucketStore.start(job, place, processes, clock));
   const source = await openSource(loaded, place, shell, processes);
   shell.set({ ...store.variables, ...source.variables });
-  const commands = new JobCommands(loaded, shell, place, store);
+  const commands = new JobCommands(loaded, shell, place, store, siblings);
   const surroundings = { commands, shell, clock, source, store, place };
   const nights = new Nights(surroundings);
   const listings = new Listings(commands, source, store, place);
   await nights.renewSource(0);
   await commands.run('setup');
-  return {
+  const driver: Backups = {
     ...promisesOf(job, place, { ...without, ...store.without }),
     ...store.members,
     faults: [
@@ -88,6 +109,9 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
       'lost-machine',
       'varied-data',
     ],
+    judgesFirstRun: true,
+    ...(!job.restores?.includes('linked-source') && { unpromised: ['linked-source'] }),
+    ...(library && { notes: ['The job ran under libfaketime.'] }),
     source: job.source ?? 'folder',
     ...(job.sample !== undefined && { hasSample: true }),
     ...(job.source !== 'file' && { changeData: (changes) => source.change(changes) }),
@@ -110,6 +134,7 @@ async function open(loaded: LoadedJob, warn: (warning: string) => void): Promise
     killRun: () => processes.stop('backup'),
     close: processes.close,
   };
+  return { ...surroundings, driver, nights };
 }
 
 async function openSource(
@@ -124,11 +149,11 @@ async function openSource(
     : new FileSource(loaded, place, shell);
 }
 
-async function clockProblem({ clock }: JobFile, processes: Processes): Promise<string | undefined> {
-  if (clock === 'real') return 'the file says `clock: real`';
+async function possibleOf(wanted: ClockChoice, processes: Processes): Promise<ClockChoice> {
+  if (!wanted.isMoved) return wanted;
   return processes.run('date', ['-d', '1 day ago']).then(
-    () => undefined,
-    () => 'it needs GNU date',
+    () => wanted,
+    () => ({ isMoved: false, problem: 'it needs GNU date' }),
   );
 }
 
@@ -176,17 +201,21 @@ function usualJobs({ overlay, sockets }: Workplace): number {
 }
 
 function promisesOf(job: JobFile, place: Workplace, without: Reasons) {
-  const { overlaps = true, settleSeconds = 30, sweepSeconds, jobs = usualJobs(place) } = job;
+  const { overlaps = true, settleSeconds, sweepSeconds, jobs = usualJobs(place) } = job;
   const declared = (names: readonly string[]) =>
     Object.fromEntries(Object.entries(job.notPromised ?? {}).filter(([name]) => names.includes(name)));
+  const leftOut = { ...without, ...declared([...faultNames, ...omissibleSorts]) };
   return {
     ...retentionOf(job),
     overlaps,
     jobs,
-    settleMs: 1000 * settleSeconds,
+    settleMs: settleSeconds ? 1000 * settleSeconds : durations.backups.usualSettleMs,
     ...(sweepSeconds && { sweepMs: 1000 * sweepSeconds }),
     ...(job.serverVersion && { serverVersion: job.serverVersion }),
     notPromised: declared(propertiesOf(backups).map(({ id }) => id)),
-    without: { ...without, ...declared(faultNames) },
+    without: {
+      ...(leftOut.unreadable && (job.source ?? 'folder') === 'folder' && { 'unreadable-folder': leftOut.unreadable }),
+      ...leftOut,
+    },
   };
 }

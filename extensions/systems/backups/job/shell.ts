@@ -30,6 +30,7 @@ export class JobShell {
   /** The words that make a command obey the permissions of files. */
   readonly wordsToObeyPermissions: readonly string[];
   #variables: Variables;
+  readonly #errors = new Map<string, string>();
 
   constructor(
     private readonly loaded: LoadedJob,
@@ -62,10 +63,15 @@ export class JobShell {
     const command = this.loaded.job[name] ?? (name === 'writer' ? '"$CHANGE"' : undefined);
     if (command === undefined) return '';
     try {
-      return await this.#spawn(name, command, this.#environment(more), words);
+      return await this.#spawn(name, command, this.#environment(more), [...words, ...this.clock.words]);
     } catch (error) {
       throw new Error(`${name} (${this.loaded.placeOf(name)}) ${messageOf(error).replace(/^\S+ /, '')}`);
     }
+  }
+
+  /** What a command has printed as errors in its latest run. */
+  errorsOf(name: CommandName): string {
+    return this.#errors.get(name) ?? '';
   }
 
   /** The variables that a command of the job file uses, but that neither the kit, nor `env`, nor the command sets. */
@@ -118,12 +124,17 @@ export class JobShell {
   #spawn(node: string, command: string, env: Variables, words: readonly string[]): Promise<string> {
     const shell = [SHELL, '-c', `cd "$1" || exit; shift; ${command}`, node, this.place.cwd];
     const [program = '', ...args] = [...this.place.enter, ...words, ...shell];
-    return this.processes.run(locate(program), args, { node, env });
+    return this.processes.run(locate(program), args, {
+      node,
+      env,
+      onErrors: (errors) => this.#errors.set(node, errors),
+    });
   }
 
   #environment(more: Variables): Variables {
-    const { nowMs, offsetMs } = this.clock;
-    const time = { NOW: `${Math.floor(nowMs / 1000)}`, TABLETPROOF_OFFSET: `${offsetMs / 1000}` };
+    const { nowMs, offsetMs, library } = this.clock;
+    // Under libfaketime, the scripts that stand in for `date` and others have no offset to add.
+    const time = { NOW: `${Math.floor(nowMs / 1000)}`, TABLETPROOF_OFFSET: `${library ? 0 : offsetMs / 1000}` };
     const all = new Map(Object.entries<string | undefined>({ ...this.#variables, ...time, ...more }));
     for (const [name, value] of Object.entries(this.loaded.job.env ?? {}))
       all.set(

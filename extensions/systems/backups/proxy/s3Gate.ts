@@ -54,7 +54,8 @@ export class S3Gate {
       const { reply, changed } = await this.#handle(message, request, how);
       answer = reply;
       const isTruncated = kind === 'list' && reply.body.includes('<IsTruncated>true');
-      return { status: reply.status, changed, ...(isTruncated && { isTruncated }) };
+      const objects = kind === 'list' && { objects: reply.body.toString().split('<Contents>').length - 1 };
+      return { status: reply.status, changed, ...(isTruncated && { isTruncated }), ...objects };
     };
     const isSpared = keys.length > 0 && keys.every((key) => this.upstream.spares(key));
     const interceptor = isSpared ? undefined : this.#interceptor;

@@ -44,6 +44,7 @@ const numbers = {
   io_uring_setup: [425, 425],
   ioctl: [16, 29],
   execve: [59, 221],
+  getdents64: [217, 61],
   clone: [56, 220],
   prctl: [157, 167],
   seccomp: [317, 277],

@@ -144,14 +144,20 @@ export class Overlay {
     return this.furnish(copies.join('\n'));
   }
 
+  /** How many bytes the view holds in memory. They grow by what the job writes outside the shared folder. */
+  get usedBytes(): number {
+    const { blocks, bfree, bsize } = statfsSync(this.fence.root);
+    return (blocks - bfree) * bsize;
+  }
+
   /** Leaves so many bytes for all that the job writes outside the shared folder. Without a number, there is room again. */
   async leaveRoom(bytes?: number): Promise<void> {
     // A size of 0 would mean no limit, so something must be in use.
     await this.fence.administer(`[ -s /.used ] || echo >/.used`);
-    const { blocks, bfree, bsize } = statfsSync(this.fence.root);
-    const size = bytes === undefined ? '50%' : (blocks - bfree) * bsize + PAGE * Math.floor(bytes / PAGE);
+    const size = bytes === undefined ? '50%' : this.usedBytes + PAGE * Math.floor(bytes / PAGE);
     await this.fence.administer(`mount -o remount,size=${size} overlay /`);
-    if (bytes !== undefined && statfsSync(this.fence.root).blocks * bsize > Number(size))
+    const { blocks, bsize } = statfsSync(this.fence.root);
+    if (bytes !== undefined && blocks * bsize > Number(size))
       throw new Error('the disk for temporary files has kept its room');
   }
 }

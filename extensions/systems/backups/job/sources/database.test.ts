@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
 import { allowsFence, archiveJob, jobOf, opened, outcomeOf } from '../../../testing/jobFiles.ts';
-import { fixedChanges } from '../../data.ts';
-import type { SourceFault } from '../../driver.ts';
+import { changesWith, fixedChanges } from '../../data.ts';
+import type { ComparedSnapshot, SourceFault } from '../../driver.ts';
 import { serverProgram } from './databaseServer.ts';
 
 const hasFence = await allowsFence();
@@ -17,6 +17,10 @@ function isInstalled(program: string): boolean {
   }
 }
 
+/** Rounds values, cuts long rows short, and makes a generated column a plain one. */
+const ROUNDING =
+  's/\\.123456\\b//; s/\\.0123456789//; s/9007199254740993/9007199254740992/; s/([A-Za-z0-9+/]{300})[A-Za-z0-9+/]+/\\1/; s/GENERATED ALWAYS AS .* STORED//';
+
 const servers = [
   {
     source: 'postgres',
@@ -26,8 +30,11 @@ const servers = [
     careless: 'pg_dump -t accounts; pg_dump -t orders',
     load: 'psql -q',
     whole: 'pg_dump',
-    poor: "pg_dump -t 'tabletproof*' -t '*_text' -t '*_data' -t '*_values' -t watched",
+    poor: "pg_dump -t 'tabletproof*' -t '*_text' -t '*_data' -t '*_values' -t watched -t computed -t children -t parents",
     lost: ['empty-tables', 'sequences', 'views', 'routines', 'schemas', 'the table own is missing'],
+    others: (filter: string) =>
+      `for name in $(printf 'blog\\ncontest\\n' | grep ${filter}); do pg_dump --create $name; done`,
+    spoiling: `${ROUNDING}; s/ADD CONSTRAINT .* FOREIGN KEY .*/ADD CHECK (true);/`,
   },
   {
     source: 'mysql',
@@ -39,6 +46,8 @@ const servers = [
     whole: 'mysqldump --routines shop',
     poor: 'mysqldump --skip-triggers --default-character-set=utf8 --ignore-table=shop.own shop',
     lost: ['four-byte-text', 'triggers', 'routines', 'the table own is missing'],
+    others: (filter: string) => `mysqldump --databases $(printf 'blog\\ncontest\\n' | grep ${filter})`,
+    spoiling: `${ROUNDING}; s/CONSTRAINT .* FOREIGN KEY .*/CHECK (true)/`,
   },
 ];
 
@@ -105,6 +114,34 @@ for (const { source, program, env, whole, poor, load, lost } of servers)
     },
   );
 
+for (const { source, program, env, whole, load, others, spoiling } of servers)
+  test.runIf(hasFence && isInstalled(program))(
+    `a dump of ${source} must keep values exact, long tables whole, and all databases if any`,
+    { tags: 'long' },
+    async () => {
+      const dumps = [`${whole}; ${others('.')}`, `${whole} | sed -E '${spoiling}'; ${others('-v test')}`];
+      const backup = `if [ $RUN = 1 ]; then ${dumps[0]}; else ${dumps[1]}; fi >$BACKUP_DIR/$RUN`;
+      const restore = `${load} <$BACKUP_DIR/$SNAPSHOT`;
+      const job = await opened(
+        jobOf({ source, store: 'folder', keep: 2, env, backup, list: 'ls $BACKUP_DIR', restore }),
+      );
+      const objects = ['dates', 'decimals', 'json', 'foreign key', 'generated column'] as const;
+      job.changeData?.([
+        ...objects.map((object) => ({ is: 'object', object }) as const),
+        ...changesWith('large', source, 1).flat(),
+        ...['blog', 'contest'].map((name) => ({ is: 'database', name }) as const),
+      ]);
+      for (const _ of dumps) {
+        await job.renewSource?.(1);
+        await job.backup?.();
+      }
+      const [first, second]: readonly ComparedSnapshot[] = await job.list();
+      expect(first).toEqual({ id: '1', restorable: true, version: 1 });
+      const sorts = ['dates', 'decimals', 'json', 'foreign-keys', 'generated-columns', 'long-rows', 'database-names'];
+      for (const sort of sorts) expect(second?.problem).toContain(`(${sort})`);
+    },
+  );
+
 describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { tags: 'long' }, () => {
   const keysWith = (save: string) => ({
     ...archiveJob(save),
@@ -122,6 +159,7 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
     ['the source is missing', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
     ['the machine is lost', { ...sound, paths: { '/var/lib/shop/shop.db': '$SOURCE' } }, /^conforms$/],
     ['the source changes', { ...sound, consistent: true }, /^conforms$/],
+    ['the data is large', keysWith('sqlite3 $SOURCE .dump | sqlite3 .new'), /^conforms$/],
     ['a rotation', withLog, /^conforms$/],
     ['the source changes', { ...withLog, consistent: true }, /^the source changes during the run; /],
     ['a rotation', keysWith('cp $SOURCE .new'), /latest rows are in the write-ahead log/],

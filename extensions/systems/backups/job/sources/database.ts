@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { durations } from '../../../../host/durations.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { within } from '../../../history/run.ts';
 import type { Change } from '../../data.ts';
@@ -13,15 +14,19 @@ import type { LoadedJob } from '../file.ts';
 import { DatabaseProxy } from './databaseProxy.ts';
 import { type DatabaseServer, ServerHost } from './databaseServer.ts';
 import { startMysql } from './mysql.ts';
+import { OtherDatabases } from './otherDatabases.ts';
 import { startPostgres } from './postgres.ts';
-import { type Comparison, type JobSource, type Variables, WRITER_PATIENCE_MS } from './source.ts';
+import type { Comparison, JobSource, Variables } from './source.ts';
 import { Tables } from './tables.ts';
+
+const ANY_ROW = /row-\d+-of-/;
 
 /** Restores go into the same database, which is emptied first: a dump may name the database that it came from. */
 export class DatabaseSource implements JobSource {
   readonly variables: Variables;
   readonly faults = ['unreachable', 'dying', 'changing'] as const;
   hasFaultStruck = false;
+  readonly #others: OtherDatabases;
   #fault: SourceFault | undefined;
   #change: Promise<unknown> | undefined;
 
@@ -31,6 +36,11 @@ export class DatabaseSource implements JobSource {
     private readonly tables: Tables,
   ) {
     this.variables = server.variables;
+    this.#others = new OtherDatabases(server.databases);
+  }
+
+  get mayHaveBeenRead(): boolean {
+    return this.proxy.hasPassedRows;
   }
 
   /** @throws JobError if the server is not installed, or the sample cannot be used. */
@@ -42,7 +52,7 @@ export class DatabaseSource implements JobSource {
     );
     const start = job.source === 'postgres' ? startPostgres : startMysql;
     const server = await start(new ServerHost(place, processes), Object.fromEntries(given));
-    const proxy = new DatabaseProxy(server.socket);
+    const proxy = new DatabaseProxy(server.socket, ANY_ROW);
     const socket = join(place.folder('sockets'), 'database');
     proxy.entrance().listen({ path: socket, writableAll: true });
     await place.listen(proxy.entrance(), server.port);
@@ -50,27 +60,35 @@ export class DatabaseSource implements JobSource {
     return new DatabaseSource(server, proxy, new Tables(loaded, place, server.dialect));
   }
 
-  change(changes: readonly Change[]): void {
+  change(changes: readonly Change[]): boolean {
     this.tables.varied.change(changes);
+    for (const change of changes) {
+      if (change.is === 'database') this.#others.add(change.name);
+      const isSchema = change.is === 'object' && change.object === 'schema';
+      if (isSchema && this.server.dialect.objects.schema.length === 0) this.#others.add('second_database');
+    }
+    return this.tables.varied.isVaried || this.#others.names.size > 0;
   }
 
   async write(version: number, _now: Date, fault?: SourceFault): Promise<void> {
     const { server, proxy, tables } = this;
     this.#fault = fault;
-    await server.clear();
+    await this.lose();
     await tables.write(server, version);
+    await this.#others.write(version);
     this.hasFaultStruck = fault === 'unreachable';
     if (fault === 'unreachable') proxy.goDown();
     if (fault === 'dying') this.#strikeAt(new RegExp(`row-[23]\\d-of-${tables.names[1]}`), () => proxy.goDown());
-    if (fault === 'changing') this.#strikeAt(/row-\d+-of-/, () => this.#amend());
+    if (fault === 'changing') this.#strikeAt(ANY_ROW, () => this.#amend());
   }
 
   grow(now: Date): Promise<void> {
     return this.write(this.tables.grow(), now);
   }
 
-  lose(): Promise<void> {
-    return this.server.clear();
+  async lose(): Promise<void> {
+    await this.server.clear();
+    await this.#others.clear();
   }
 
   wordsForRun(): readonly string[] {
@@ -89,9 +107,9 @@ export class DatabaseSource implements JobSource {
 
   async restoreWith(restore: (variables: Variables) => Promise<unknown>): Promise<Comparison> {
     await this.endRun();
-    await this.server.clear();
+    await this.lose();
     await restore({});
-    return this.tables.compare(this.server);
+    return this.tables.compare(this.server, (version) => this.#others.differences(version));
   }
 
   #strikeAt(pattern: RegExp, strike: () => unknown): void {
@@ -106,6 +124,6 @@ export class DatabaseSource implements JobSource {
   async #amend(): Promise<void> {
     const change = this.server.use((query) => query(this.tables.amendment)).catch(() => undefined);
     this.#change = change;
-    await within(WRITER_PATIENCE_MS, () => change);
+    await within(durations.backups.writerPatienceMs, () => change);
   }
 }

@@ -15,12 +15,20 @@ export interface Trigger {
 /** Passes bytes on in both directions. It knows no protocol. */
 export class DatabaseProxy {
   trigger: Trigger | undefined;
+  /** Whether an answer has had one of the kit's rows. */
+  hasPassedRows = false;
   #isDown = false;
   readonly #sockets = new Set<Socket>();
   readonly #servers: Server[] = [];
 
-  /** @param upstream the Unix socket of the server. */
-  constructor(private readonly upstream: string) {
+  /**
+   * @param upstream the Unix socket of the server.
+   * @param row matches each of the kit's rows.
+   */
+  constructor(
+    private readonly upstream: string,
+    private readonly row: RegExp,
+  ) {
     Scope.adopt({
       close: async () => {
         this.goDown();
@@ -32,6 +40,7 @@ export class DatabaseProxy {
   /** A server that its caller lets listen. */
   entrance(): Server {
     const server = createServer({ noDelay: true }, (client) => this.#serve(client));
+    Scope.expectOpen();
     this.#servers.push(server);
     return server;
   }
@@ -65,6 +74,7 @@ export class DatabaseProxy {
   async #passAnswers(server: AsyncIterable<Buffer>, client: Socket): Promise<void> {
     for await (const answer of server) {
       const { trigger } = this;
+      this.hasPassedRows ||= this.row.test(answer.toString('latin1'));
       const at = trigger === undefined ? -1 : answer.toString('latin1').search(trigger.pattern);
       if (at >= 0) {
         this.trigger = undefined;

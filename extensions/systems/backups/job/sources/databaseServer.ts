@@ -12,6 +12,7 @@ import type { SqlClient } from '../../../clients/sql.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import type { Dialect, Query } from './dialect.ts';
+import type { Databases } from './otherDatabases.ts';
 import type { Variables } from './source.ts';
 import type { Database } from './tables.ts';
 
@@ -32,6 +33,7 @@ export interface DatabaseServer extends Database {
   /** The variables that client programs and container images read. */
   readonly variables: Variables;
   readonly dialect: Dialect;
+  readonly databases: Databases;
   /** Leaves the job's database there, but empty. */
   clear(): Promise<void>;
 }

@@ -35,12 +35,45 @@ export interface Dialect {
   items(query: Query): Promise<readonly Item[]>;
 }
 
+const tableOf = (name: string, columns: string, ...rows: readonly string[]): readonly string[] => [
+  `CREATE TABLE ${name} (${columns})`,
+  `INSERT INTO ${name} VALUES ${rows.map((row) => `(${row})`).join(', ')}`,
+];
+
+/** Times before 1970 and after 2038, and one with microseconds. */
+const datesIn = (time: string, instant: string) =>
+  tableOf(
+    'date_values',
+    `born date, seen ${time}, paid ${instant}`,
+    "'1948-02-29', '2024-03-31 02:30:00.123456', '2021-10-31 01:30:00'",
+    "'9999-12-31', '1899-12-31 23:59:59', '1999-12-31 23:59:59'",
+  );
+
+const jsonIn = (type: string) =>
+  tableOf(
+    'json_values',
+    `content ${type}`,
+    `'{"id": 9007199254740993, "tags": ["a", null], "name": "O''Neil"}'`,
+    `'null'`,
+    'NULL',
+  );
+
 const common = {
+  // A floating-point number would round the first two.
+  decimals: tableOf('decimal_values', 'amount decimal(30, 10)', '12345678901234567890.0123456789', '-0.1', '19.99'),
+  // A dump in the order of the alphabet has the child before its parent.
+  'foreign key': [
+    ...tableOf('parents', 'id integer PRIMARY KEY', '1'),
+    ...tableOf('children', 'parent integer, FOREIGN KEY (parent) REFERENCES parents (id)', '1'),
+  ],
+  'generated column': [
+    'CREATE TABLE computed (net integer, gross integer GENERATED ALWAYS AS (2 * net) STORED, note varchar(9))',
+    "INSERT INTO computed (net, note) VALUES (21, 'last')",
+  ],
   'empty table': ['CREATE TABLE empty_table (id integer)'],
   view: ['CREATE VIEW some_view AS SELECT 1 AS one'],
 };
 const WATCHED = ['CREATE TABLE watched (id integer)', 'INSERT INTO watched VALUES (1)'];
-const inSecondSchema = (table: string) => [`CREATE TABLE ${table} (id integer)`, `INSERT INTO ${table} VALUES (1)`];
 
 /** A name in the quotes of standard SQL. */
 export const identifier = (name: unknown): string => `"${String(name).replaceAll('"', '""')}"`;
@@ -58,6 +91,8 @@ const POSTGRES_ITEMS = `SELECT type, nspname AS space, name FROM (
     relnamespace AS owner, relname::text AS name FROM pg_class WHERE relkind IN ('r', 'S', 'i', 'v', 'm')
   UNION SELECT 'routine', pronamespace, proname FROM pg_proc
   UNION SELECT 'trigger', relnamespace, tgname FROM pg_trigger JOIN pg_class ON pg_class.oid = tgrelid WHERE NOT tgisinternal
+  UNION SELECT 'foreign key', relnamespace, 'of ' || relname FROM pg_constraint JOIN pg_class ON pg_class.oid = conrelid WHERE contype = 'f'
+  UNION SELECT 'generated column', quote_ident(table_schema)::regnamespace::oid, 'of ' || table_name FROM information_schema.columns WHERE is_generated = 'ALWAYS'
 ) AS items JOIN pg_namespace ON pg_namespace.oid = owner WHERE ${USER_SCHEMAS} ORDER BY 1, 2, 3`;
 
 export const postgresDialect: Dialect = {
@@ -73,7 +108,9 @@ export const postgresDialect: Dialect = {
       'CREATE TRIGGER some_trigger BEFORE UPDATE ON watched FOR EACH ROW EXECUTE PROCEDURE suppress_redundant_updates_trigger()',
     ],
     routine: ["CREATE FUNCTION some_routine() RETURNS integer LANGUAGE sql AS 'SELECT 1'"],
-    schema: ['CREATE SCHEMA second_schema', ...inSecondSchema('second_schema.entries')],
+    schema: ['CREATE SCHEMA second_schema', ...tableOf('second_schema.entries', 'id integer', '1')],
+    dates: datesIn('timestamp', 'timestamptz'),
+    json: jsonIn('jsonb'),
   },
   // The statements of one text are one transaction.
   appending: appendingInTurn,
@@ -92,22 +129,33 @@ export const postgresDialect: Dialect = {
   },
 };
 
-/** The name of the database that stands for a second schema in MySQL. */
-export const SECOND_DATABASE = 'second_database';
-
-const ofBoth = (column: string): string => `${column} IN (DATABASE(), '${SECOND_DATABASE}')`;
 const MYSQL_ITEMS = [
   `SELECT CASE table_type WHEN 'VIEW' THEN 'view' WHEN 'SEQUENCE' THEN 'sequence' ELSE 'table' END AS type,
-    table_schema AS space, table_name AS name FROM information_schema.tables WHERE ${ofBoth('table_schema')}`,
-  `SELECT 'routine' AS type, routine_schema AS space, routine_name AS name FROM information_schema.routines WHERE ${ofBoth('routine_schema')}`,
-  `SELECT 'trigger' AS type, trigger_schema AS space, trigger_name AS name FROM information_schema.triggers WHERE ${ofBoth('trigger_schema')}`,
+    table_name AS name FROM information_schema.tables WHERE table_schema = DATABASE()`,
+  "SELECT 'routine' AS type, routine_name AS name FROM information_schema.routines WHERE routine_schema = DATABASE()",
+  "SELECT 'trigger' AS type, trigger_name AS name FROM information_schema.triggers WHERE trigger_schema = DATABASE()",
 ];
 
-async function mysqlTable(query: Query, table: string, item: Item): Promise<readonly Item[]> {
-  const [definition] = await query(`SHOW CREATE TABLE ${table}`);
-  const next = /^\) .*\bAUTO_INCREMENT=(\d+)/m.exec(String(definition?.['Create Table']))?.[1];
-  const counter = next === undefined ? [] : [{ ...item, type: 'sequence', name: `of ${item.name}`, rows: [next] }];
-  return [{ ...item, rows: await rowsOf(query, `SELECT * FROM ${table}`) }, ...counter];
+/** The client would round a time to milliseconds, and a number in JSON to a floating-point one. */
+async function mysqlRows(query: Query, table: string): Promise<readonly string[]> {
+  const columns = (await query(`SHOW COLUMNS FROM ${table}`)).map(({ Field, Type }, nth) =>
+    /^(date|time|json|longtext)/.test(String(Type))
+      ? `CAST(${backticked(Field)} AS CHAR) AS c${nth}`
+      : `${backticked(Field)} AS c${nth}`,
+  );
+  return rowsOf(query, `SELECT ${columns.join(', ')} FROM ${table}`);
+}
+
+async function mysqlTable(query: Query, name: string): Promise<readonly Item[]> {
+  const [shown] = await query(`SHOW CREATE TABLE ${backticked(name)}`);
+  const definition = String(shown?.['Create Table']);
+  const next = /^\) .*\bAUTO_INCREMENT=(\d+)/m.exec(definition)?.[1];
+  return [
+    { type: 'table', name, rows: await mysqlRows(query, backticked(name)) },
+    ...(next === undefined ? [] : [{ type: 'sequence', name: `of ${name}`, rows: [next] }]),
+    ...(definition.includes(' FOREIGN KEY (') ? [{ type: 'foreign key', name: `of ${name}` }] : []),
+    ...(definition.includes(' GENERATED ALWAYS AS (') ? [{ type: 'generated column', name: `of ${name}` }] : []),
+  ];
 }
 
 export const mysqlDialect: Dialect = {
@@ -124,24 +172,25 @@ export const mysqlDialect: Dialect = {
     ],
     trigger: [...WATCHED, 'CREATE TRIGGER some_trigger BEFORE UPDATE ON watched FOR EACH ROW SET NEW.id = OLD.id'],
     routine: ['CREATE PROCEDURE some_routine() SELECT 1'],
-    schema: [`CREATE DATABASE ${SECOND_DATABASE}`, ...inSecondSchema(`${SECOND_DATABASE}.entries`)],
+    schema: [],
+    dates: datesIn('datetime(6)', 'timestamp NULL'),
+    json: jsonIn('json'),
   },
   appending: (text, [one, other]) =>
     `UPDATE ${one} JOIN ${other} USING (id) SET ${one}.tag = CONCAT(${one}.tag, '${text}'), ${other}.tag = CONCAT(${other}.tag, '${text}')`,
   async items(query) {
     const items: Item[] = [];
     for (const select of MYSQL_ITEMS)
-      for (const { type, space, name } of await query(select)) {
-        const item: Item = {
-          type: String(type),
-          ...(space === SECOND_DATABASE ? { name: `${space}.${name}`, sort: 'databases' } : { name: String(name) }),
-        };
-        const table = `${backticked(space)}.${backticked(name)}`;
-        items.push(...(type === 'table' ? await mysqlTable(query, table, item) : [item]));
-      }
+      for (const { type, name } of await query(select))
+        items.push(
+          ...(type === 'table' ? await mysqlTable(query, String(name)) : [{ type: String(type), name: String(name) }]),
+        );
     return items;
   },
 };
+
+const SQLITE_COLUMNS = `SELECT 'foreign key' AS type, own.name FROM sqlite_master AS own, pragma_foreign_key_list(own.name) WHERE own.type = 'table'
+  UNION SELECT 'generated column', own.name FROM sqlite_master AS own, pragma_table_xinfo(own.name) WHERE own.type = 'table' AND hidden > 1`;
 
 /** `quote` keeps the type of each value, and the bytes that JSON cannot hold. */
 async function sqliteRows(query: Query, table: string): Promise<readonly string[]> {
@@ -165,6 +214,8 @@ export const sqliteDialect: Dialect = {
     trigger: [...WATCHED, 'CREATE TRIGGER some_trigger BEFORE UPDATE ON watched BEGIN SELECT 1; END'],
     routine: [],
     schema: [],
+    dates: datesIn('datetime', 'timestamp'),
+    json: jsonIn('text'),
   },
   appending: (text, tables) => `BEGIN IMMEDIATE; ${appendingInTurn(text, tables)}; COMMIT`,
   async items(query) {
@@ -173,6 +224,7 @@ export const sqliteDialect: Dialect = {
     for (const { type, name } of all.map((row) => ({ type: String(row.type), name: String(row.name) })))
       if (!name.startsWith('sqlite_'))
         items.push({ type, name, ...(type === 'table' && { rows: await sqliteRows(query, name) }) });
+    for (const { type, name } of await query(SQLITE_COLUMNS)) items.push({ type: String(type), name: `of ${name}` });
     // A dump that is loaded may leave several rows for one table here, of which the highest is the true one.
     const counters = all.some(({ name }) => name === 'sqlite_sequence')
       ? await query('SELECT name, max(seq) AS seq FROM sqlite_sequence GROUP BY name')

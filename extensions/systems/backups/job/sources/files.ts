@@ -3,31 +3,36 @@
  * As faults, it makes that data unreadable, missing or empty, or changes it while the job reads it.
  */
 
-import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { chmodSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { quote } from 'shell-quote';
 import { makeFolders } from '../../../../../adapters/folders.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
+import { durations } from '../../../../host/durations.ts';
 import { within } from '../../../history/run.ts';
 import type { Change, DataSort } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
 import { type Call, CallGate } from '../calls/gate.ts';
 import { openedBy, openingCalls, readingCalls } from '../calls/operations.ts';
 import { JobError } from '../errors.ts';
+import { command } from '../fence/kernelFolders.ts';
+import { entryAt } from '../fence/layout.ts';
+import { pathsIn } from '../fence/mirror.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import { type LoadedJob, pathRoles } from '../file.ts';
 import type { JobShell } from '../shell.ts';
 import { comparisonWith, excusedSorts } from './differences.ts';
 import { sampleTree } from './sample.ts';
-import { type Comparison, type JobSource, type Variables, WRITER_PATIENCE_MS } from './source.ts';
+import type { Comparison, JobSource, Variables } from './source.ts';
 import { VariedFiles, writeInPlace } from './variedFiles.ts';
-import { type Files, filesIn, names, Versions } from './versions.ts';
+import { DATA_FOLDER, type Files, filesIn, names, Versions } from './versions.ts';
 
 /** Writes each version as files, and compares the files that a restore gives. */
 export class FileSource implements JobSource {
   readonly variables: Variables;
   readonly faults: readonly SourceFault[];
   hasFaultStruck = false;
+  readonly mayHaveBeenRead = true;
   readonly #versions: Versions;
   readonly #varied: VariedFiles;
   readonly #excused: readonly DataSort[];
@@ -35,6 +40,8 @@ export class FileSource implements JobSource {
   readonly #path: string;
   readonly #shownPath: string;
   #isAttached = false;
+  /** Ends the fault that lasts only as long as the run, since it would hinder the kit or a restore. */
+  #undo: (() => unknown) | undefined;
   #fault: SourceFault | undefined;
   #readsGate: CallGate | undefined;
   /** The changing file that the present run has read first. */
@@ -54,11 +61,13 @@ export class FileSource implements JobSource {
     this.#shownPath = place.fixedPathOf(pathRoles.source) ?? this.#path;
     this.variables = { SOURCE: this.#shownPath };
     // A failed mount leaves a folder empty, but a file missing.
-    this.faults = ['unreadable', 'missing', ...(this.#versions.isFile ? [] : ['empty' as const]), 'changing'];
+    const ofFolders = ['empty', 'unreadable-folder', 'linked-source'] as const;
+    this.faults = ['unreadable', 'missing', 'changing', ...(this.#versions.isFile ? [] : ofFolders)];
   }
 
-  change(changes: readonly Change[]): void {
+  change(changes: readonly Change[]): boolean {
     if (!this.#versions.isFile) this.#varied.change(changes);
+    return this.#varied.isVaried;
   }
 
   /** The files are overwritten first, so that a hard link to them keeps nothing. */
@@ -72,14 +81,14 @@ export class FileSource implements JobSource {
   async write(version: number, now: Date, fault?: SourceFault): Promise<void> {
     this.#fault = fault;
     this.#firstRead = undefined;
-    this.hasFaultStruck = fault !== 'changing';
+    this.hasFaultStruck = fault !== undefined && fault !== 'changing';
     if (fault === 'missing' || fault === 'empty') return this.#takeAway(fault);
-    writeChanged(this.#path, this.#versions.add(version), now);
+    writeChanged(this.#path, this.#versions.add(version, fault === 'unreadable-folder'), now);
     this.#varied.write(this.#path, version, now);
     if (fault === 'unreadable') chmodSync(join(this.#path, this.#versions.isFile ? '' : names.data), 0);
-    if (this.#shownPath === this.#path || this.#isAttached) return;
-    await this.place.overlay?.attach(this.#path, this.#shownPath);
-    this.#isAttached = true;
+    await this.#attach();
+    if (fault === 'unreadable-folder') this.#closeFolder();
+    if (fault === 'linked-source') await this.#moveBehindLink();
   }
 
   async grow(now: Date): Promise<void> {
@@ -87,7 +96,7 @@ export class FileSource implements JobSource {
   }
 
   wordsForRun(): readonly string[] {
-    if (this.#fault === 'unreadable') return this.shell.wordsToObeyPermissions;
+    if (this.#fault?.startsWith('unreadable')) return this.shell.wordsToObeyPermissions;
     if (this.#fault !== 'changing') return [];
     // A folder changes between two files. tar notices only a change of the file that it has open.
     const watched = this.#versions.isFile ? readingCalls : openingCalls;
@@ -96,6 +105,8 @@ export class FileSource implements JobSource {
   }
 
   async endRun(): Promise<void> {
+    await this.#undo?.();
+    this.#undo = undefined;
     const error = await this.#change;
     this.#change = undefined;
     if (error !== undefined) throw new JobError(messageOf(error));
@@ -108,21 +119,56 @@ export class FileSource implements JobSource {
 
   async restoreWith(restore: (variables: Variables) => Promise<unknown>): Promise<Comparison> {
     const destination = join(this.place.folder('restored'), 'destination');
-    rmSync(destination, { recursive: true, force: true });
+    removeAll(destination);
     if (!this.#versions.isFile) mkdirSync(destination);
     await restore({ DESTINATION: destination });
     const found = filesIn(destination);
     const plain = this.#versions.compare(found);
+    const link = found.size === 0 ? firstLinkIn(destination) : undefined;
+    if (link !== undefined) {
+      const problem = `the restore gives only the link "${relative(destination, link)}", and not the source`;
+      return { restorable: false, problem, isOnlyLink: true };
+    }
     if (!plain.restorable || plain.version === undefined) return plain;
     const root = join(destination, this.#versions.rootIn(found) ?? '');
     return comparisonWith(plain.version, this.#varied.differences(root, plain.version), this.#excused);
+  }
+
+  async #attach(): Promise<void> {
+    if (this.#shownPath === this.#path || this.#isAttached) return;
+    await this.place.overlay?.attach(this.#path, this.#shownPath);
+    this.#isAttached = true;
+  }
+
+  #closeFolder(): void {
+    const folder = join(this.#path, DATA_FOLDER);
+    const { mode } = statSync(folder);
+    chmodSync(folder, 0);
+    this.#undo = () => chmodSync(folder, mode);
+  }
+
+  /** The link leads nowhere after the run, so that a backup which has only the link cannot pass for the data. */
+  async #moveBehindLink(): Promise<void> {
+    const target = `${this.#path}-on-another-disk`;
+    const overlay = this.#isAttached ? this.place.overlay : undefined;
+    await overlay?.detach(this.#shownPath, 'nothing');
+    this.#isAttached = false;
+    renameSync(this.#path, target);
+    if (overlay) await overlay.link(target, [this.#shownPath]);
+    else symlinkSync(target, this.#path);
+    this.#undo = async () => {
+      await overlay?.furnish(command('rm', '-rf', this.#shownPath));
+      rmSync(this.#path, { recursive: true, force: true });
+      renameSync(target, this.#path);
+      await this.#attach();
+    };
   }
 
   /** A source at a fixed path is a mount, and a job may ask whether it is there. So that mount really goes. */
   async #takeAway(fault: 'missing' | 'empty'): Promise<void> {
     const { overlay } = this.place;
     if (overlay && this.#shownPath !== this.#path) {
-      if (!this.#isAttached) await overlay.attach(this.#path, this.#shownPath);
+      await this.#attach();
       this.#isAttached = false;
       return overlay.detach(this.#shownPath, fault === 'empty' ? 'empty' : 'nothing');
     }
@@ -145,7 +191,7 @@ export class FileSource implements JobSource {
       (error: unknown) => error,
     );
     this.#change = change;
-    await within(WRITER_PATIENCE_MS, () => change);
+    await within(durations.backups.writerPatienceMs, () => change);
   }
 
   /** A program that overwrites the changing files in place, as a database does. */
@@ -158,6 +204,21 @@ export class FileSource implements JobSource {
     writeFileSync(program, ['#!/bin/sh -e', ...[...files.keys()].map(copyOf), ''].join('\n'), { mode: 0o755 });
     return program;
   }
+}
+
+function firstLinkIn(path: string): string | undefined {
+  const entry = entryAt(path);
+  if (entry?.isDirectory()) return pathsIn(path).map(firstLinkIn).find(Boolean);
+  return entry?.isSymbolicLink() ? path : undefined;
+}
+
+/** A restore may give a folder that only root can enter. */
+function removeAll(path: string): void {
+  if (entryAt(path)?.isDirectory()) {
+    chmodSync(path, 0o700);
+    for (const child of pathsIn(path)) removeAll(child);
+  }
+  rmSync(path, { recursive: true, force: true });
 }
 
 function writeChanged(root: string, files: Files, now: Date): void {

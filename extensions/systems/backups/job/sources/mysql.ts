@@ -16,7 +16,8 @@ import {
   USUAL_PASSWORD,
   withClient,
 } from './databaseServer.ts';
-import { mysqlDialect, SECOND_DATABASE } from './dialect.ts';
+import { mysqlDialect } from './dialect.ts';
+import type { Databases } from './otherDatabases.ts';
 import type { Variables } from './source.ts';
 
 const PORT = 3306;
@@ -88,19 +89,29 @@ export const startMysql: StartServer = async (host, given) => {
   const options = `[client]\nuser=${login.user}\npassword=${JSON.stringify(login.password)}\nsocket=${USUAL_SOCKET}\n`;
   await host.place.provide(join(host.place.home, '.my.cnf'), options);
   const database = escapeId(login.database, true);
+  const administer = (statement: string) => withClient(clientWith(login.password), (query) => query(statement));
+  const databases: Databases = {
+    own: login.database,
+    create: (name) => administer(`CREATE DATABASE ${escapeId(name, true)}`),
+    drop: (name) => administer(`DROP DATABASE IF EXISTS ${escapeId(name, true)}`),
+    // MySQL lets a user log in without TLS only after a login through its socket, which this is.
+    // Calls that follow each other share one connection.
+    use: (name, work) =>
+      withClient(clientWith(login.password, login.user), (query) =>
+        query(`USE ${escapeId(name, true)}`).then(() => work(query)),
+      ),
+  };
   return {
     port: PORT,
     socket,
     usualSockets: [USUAL_SOCKET, '/tmp/mysql.sock'],
     variables: variablesFor(login),
     dialect: mysqlDialect,
-    // MySQL lets a user log in without TLS only after a login through its socket, which this is.
-    // Calls that follow each other share one connection.
-    use: (work) =>
-      withClient(clientWith(login.password, login.user), (query) => query(`USE ${database}`).then(() => work(query))),
+    databases,
+    use: (work) => databases.use(login.database, work),
     clear: () =>
       withClient(clientWith(login.password), async (query) => {
-        for (const name of [database, SECOND_DATABASE]) await query(`DROP DATABASE IF EXISTS ${name}`);
+        await query(`DROP DATABASE IF EXISTS ${database}`);
         await query(`CREATE DATABASE ${database}`);
       }),
     load(file) {

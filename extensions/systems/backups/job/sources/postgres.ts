@@ -75,6 +75,12 @@ export const startPostgres: StartServer = async (host, given) => {
     usualSockets: [`/run/postgresql/${SOCKET}`, `/tmp/${SOCKET}`],
     variables: variablesFor(login),
     dialect: postgresDialect,
+    databases: {
+      own: login.database,
+      create: (name) => administer(`CREATE DATABASE ${identifier(name)}`),
+      drop: (name) => administer(`DROP DATABASE IF EXISTS ${identifier(name)}`),
+      use: (name, work) => withClient(clientOf(name), work),
+    },
     use,
     load: (file) =>
       host.feed(

@@ -12,9 +12,6 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 /** What a restore has given. */
 export type Comparison = Omit<ComparedSnapshot, 'id'>;
 
-/** How long a run is held while its source changes. A writer that takes longer waits for a lock of the job. */
-export const WRITER_PATIENCE_MS = 2000;
-
 /** Where room runs out, the data has grown by so much. A job would otherwise fit into the room of its last temporary file. */
 export const GROWTH_BYTES = 30_000;
 
@@ -26,8 +23,10 @@ export interface JobSource {
   readonly faults: readonly SourceFault[];
   /** Whether the fault of the latest version has taken effect. Some strike only when the job reads certain data. */
   readonly hasFaultStruck: boolean;
-  /** Has the next version, and those after it, differ by these changes. */
-  change(changes: readonly Change[]): void;
+  /** False if the job has certainly not read the data so far. */
+  readonly mayHaveBeenRead: boolean;
+  /** Has the next version, and those after it, differ by these changes. Says whether it has more than its plain data. */
+  change(changes: readonly Change[]): boolean;
   /** Destroys the data, as the loss of its machine does. */
   lose(): Promise<void>;
   /** Makes the source hold a version, with a fault that lasts for one run. */

@@ -6,6 +6,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isObject } from '../../../../../model/util/json.ts';
+import { durations } from '../../../../host/durations.ts';
 import { retry } from '../../../../host/processes/attempts.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { within } from '../../../history/run.ts';
@@ -18,7 +19,7 @@ import type { Workplace } from '../fence/workplace.ts';
 import { type LoadedJob, pathRoles } from '../file.ts';
 import { serverProgram } from './databaseServer.ts';
 import { identifier, type Query, sqliteDialect } from './dialect.ts';
-import { type Comparison, type JobSource, type Variables, WRITER_PATIENCE_MS } from './source.ts';
+import type { Comparison, JobSource, Variables } from './source.ts';
 import { type Database, Tables } from './tables.ts';
 import { filesIn } from './versions.ts';
 
@@ -35,6 +36,7 @@ export class SqliteSource implements JobSource {
   readonly variables: Variables;
   readonly faults = ['missing', 'changing'] as const;
   hasFaultStruck = false;
+  readonly mayHaveBeenRead = true;
   readonly #program = serverProgram(['sqlite3'], [], 'apt-get install sqlite3, or dnf install sqlite');
   readonly #tables: Tables;
   /** Where the kit keeps the database, and where the job finds it. */
@@ -59,8 +61,9 @@ export class SqliteSource implements JobSource {
     this.variables = { SOURCE: this.#shownPath };
   }
 
-  change(changes: readonly Change[]): void {
+  change(changes: readonly Change[]): boolean {
     this.#tables.varied.change(changes);
+    return this.#tables.varied.isVaried;
   }
 
   async write(version: number, _now: Date, fault?: SourceFault): Promise<void> {
@@ -151,7 +154,7 @@ export class SqliteSource implements JobSource {
     // A job that keeps writers out makes the change fail, which harms nothing.
     const change = this.#query(this.#path, statements).catch(() => undefined);
     this.#change = change;
-    await within(WRITER_PATIENCE_MS, () => change);
+    await within(durations.backups.writerPatienceMs, () => change);
   }
 
   #databaseAt(path: string): Database {
@@ -172,7 +175,7 @@ export class SqliteSource implements JobSource {
 
   #run(path: string, script: string): Promise<string> {
     const settings = [
-      '.timeout 1000',
+      `.timeout ${durations.backups.sqliteLockMs}`,
       '.output /dev/null',
       'PRAGMA wal_autocheckpoint = 0; PRAGMA synchronous = OFF',
       '.output',

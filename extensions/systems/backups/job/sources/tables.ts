@@ -12,7 +12,7 @@ import type { DataSort } from '../../data.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import type { LoadedJob } from '../file.ts';
 import type { Dialect, Query } from './dialect.ts';
-import { comparisonWith, excusedSorts } from './differences.ts';
+import { comparisonWith, type Difference, excusedSorts } from './differences.ts';
 import { sampleError, sampleStatements } from './sample.ts';
 import { type Comparison, GROWTH_BYTES } from './source.ts';
 import { VariedRows } from './variedRows.ts';
@@ -106,7 +106,8 @@ export class Tables {
     return this.#differences(await this.#read(database), this.#version)[0];
   }
 
-  async compare(database: Database): Promise<Comparison> {
+  /** @param beside gives the differences of a version that lie outside the database. */
+  async compare(database: Database, beside?: (version: number) => Promise<readonly Difference[]>): Promise<Comparison> {
     const contents = await this.#read(database);
     const rows = [...contents.values()].flatMap((each) => (typeof each === 'string' ? [] : each));
     const version = Number.parseInt(rows[0]?.tag ?? '', 10);
@@ -118,7 +119,7 @@ export class Tables {
     const others = this.varied.has(version)
       ? await database.use((query) => this.varied.differences(version, query))
       : [];
-    return comparisonWith(version, others, this.#excused);
+    return comparisonWith(version, [...others, ...((await beside?.(version)) ?? [])], this.#excused);
   }
 
   #rowsOf(table: string, version: number): readonly Row[] {

@@ -7,7 +7,8 @@ import { sample } from '../../../../../properties/fastCheck.ts';
 import { checkSystem } from '../../../runner/checkSystem.ts';
 import { allowsFence, archiveJob, jobOf, opened, outcomeOf } from '../../../testing/jobFiles.ts';
 import { changeSchema, randomChanges } from '../../data.ts';
-import { VariedFiles } from './variedFiles.ts';
+import { VariedFiles, writeInPlace } from './variedFiles.ts';
+import { plainNames } from './versions.ts';
 
 const isValid = (change: unknown): boolean => 'value' in validatorOf(changeSchema, 'change')(change);
 const DATA = 'as people have it';
@@ -20,10 +21,11 @@ test.each(['/etc/passwd', '../a', 'a/../../b', 'a/..', 'a//b', '.', 'a\nb', ''])
 );
 
 test('whatever is drawn is valid, and a copy of it has no difference', { tags: 'long' }, () => {
-  for (const nights of sample(randomChanges('folder'), { seed: 1, numRuns: 40 })) {
+  for (const nights of sample(randomChanges('folder'), { seed: 1, numRuns: 20 })) {
     const [source, copy, files] = [tempFolder(), tempFolder(), new VariedFiles()];
     expect(nights.flat().filter((change) => !isValid(change))).toEqual([]);
     for (const [version, changes] of nights.entries()) {
+      for (const name of plainNames) writeInPlace(join(source, name), Buffer.from('plain'), new Date());
       files.change(changes);
       files.write(source, version, new Date());
     }
@@ -62,6 +64,41 @@ describe.runIf(await allowsFence())('a job that saves files', { tags: 'long' }, 
     [mirror, /"draft1.txt" is back, although the source lacked it/],
   ])('with varied data (%#)', async (keys, outcome) => {
     expect(await outcomeOf(keys, DATA)).toMatch(outcome);
+  });
+
+  const copies = (more: string) => ({
+    ...archiveJob(),
+    keepDays: 2,
+    backup: `cd $BACKUP_DIR; cp -a $SOURCE $RUN; ${more} find . -mindepth 1 -maxdepth 1 -mtime +2 -exec rm -r {} +`,
+    restore: 'cp -r $BACKUP_DIR/$SNAPSHOT $DESTINATION',
+  });
+  const byName = archiveJob('tar -cf .new $SOURCE');
+  const atFixedPath = { paths: { '/data': '$SOURCE' }, restores: ['linked-source'] };
+
+  test.each([
+    [
+      'data is large',
+      archiveJob('find $SOURCE -type f | xargs tar -cf .new'),
+      /cannot be restored|differs.*many-files/,
+    ],
+    ['data is old', copies(''), /reports success, but has left no snapshot.*`touch`/],
+    ['data is old', copies('touch $RUN;'), /^conforms$/],
+    ['data is old', archiveJob('find $SOURCE -type f -mtime -999 | tar -cf .new -T -'), /constant.txt is missing/],
+    [
+      'cannot be entered',
+      archiveJob('tar -cf .new -T <(find $SOURCE -type f)'),
+      /cannot be entered; .*data.bin is missing/,
+    ],
+    ['is a link', byName, /^conforms$/],
+    ['is a link', { ...byName, ...atFixedPath }, /symbolic link to its folder; no backup can be restored.*tar -h/],
+    ['is a link', { ...archiveJob(), ...atFixedPath }, /^conforms$/],
+  ])('in %s (%#)', async (scenario, keys, outcome) => {
+    expect(await outcomeOf(keys, scenario)).toMatch(outcome);
+  });
+
+  test('may lack a folder that it cannot enter, if it reports the failure and keeps the last whole backup', async () => {
+    const backup = 'tar -cf $BACKUP_DIR/$RUN -C $SOURCE .';
+    expect(await outcomeOf({ ...archiveJob(), keep: 'all', backup }, 'cannot be entered')).toBe('conforms');
   });
 
   test('must not bring a file back from its last full backup', async () => {

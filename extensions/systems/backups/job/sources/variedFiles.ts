@@ -8,14 +8,15 @@ import { chmodSync, lutimesSync, readlinkSync, rmSync, symlinkSync, writeFileSyn
 import { dirname, join, relative } from 'node:path';
 import { makeFolders } from '../../../../../adapters/folders.ts';
 import { type Change, type DataSort, LARGE_BYTES } from '../../data.ts';
+import { DAY_MS } from '../clock.ts';
 import { entryAt } from '../fence/layout.ts';
 import { isWithin, pathsIn } from '../fence/mirror.ts';
 import type { Difference } from './differences.ts';
-import { CONSTANT_FILE, type Files, filesIn, plainNames } from './versions.ts';
+import { CONSTANT_FILE, DATA_FOLDER, type Files, filesIn, plainNames } from './versions.ts';
 
 /** What is at a path. Only a folder that is empty has an entry. */
 export type Entry =
-  | { readonly is: 'file'; readonly content: Buffer; readonly mode: number }
+  | { readonly is: 'file'; readonly content: Buffer; readonly mode: number; readonly isOfMany?: true }
   | { readonly is: 'link'; readonly target: string }
   | { readonly is: 'folder' };
 
@@ -53,8 +54,13 @@ export class VariedFiles {
   readonly #known = new Set<string>();
   /** The paths that the folder has, and the next version has not. */
   #gone: string[] = [];
+  /** How old the next version makes the folders. */
+  #ageDays: number | undefined;
 
   constructor(private readonly sample: Tree = new Map()) {}
+
+  /** Whether the folder has, or has had, more than its plain and new files. */
+  isVaried = false;
 
   /** Changes the next version. */
   change(changes: readonly Change[]): void {
@@ -63,6 +69,7 @@ export class VariedFiles {
     for (const change of changes) this.#apply(change, tree);
     this.#gone.push(...[...before].flatMap(([path, { is }]) => (tree.get(path)?.is === is ? [] : path)));
     this.#tree = tree;
+    this.isVaried ||= tree.size > 0 || this.#ageDays !== undefined;
   }
 
   /**
@@ -83,6 +90,8 @@ export class VariedFiles {
         lutimesSync(path, now, now);
       }
     }
+    if (this.#ageDays !== undefined) makeOld(root, this.#ageDays);
+    this.#ageDays = undefined;
   }
 
   /** How a folder differs from a version, by default the latest. Files that the source has never had are the tool's own, and do not count. */
@@ -104,16 +113,26 @@ export class VariedFiles {
       const fitting = [...this.sample].filter(([path]) => isFree(tree, path));
       for (const [path, entry] of fitting) tree.set(path, entry);
     }
+    if (change.is === 'age') this.#ageDays = change.days;
     if (!('path' in change)) return;
     const { path } = change;
     const old = tree.get(path);
-    if (change.is === 'file' && (old?.is === 'file' || isFree(tree, path))) {
+    if (change.is === 'files') this.#addMany(path, change.count, tree);
+    else if (change.is === 'file' && (old?.is === 'file' || isFree(tree, path))) {
       const mode = change.mode === undefined ? USUAL_MODE : Number.parseInt(change.mode, 8);
       tree.set(path, { is: 'file', content: this.#noise(change.bytes), mode });
     } else if (old?.is === 'file') this.#alter(change, old, tree);
     else if (change.is === 'folder' && isFree(tree, path)) tree.set(path, { is: 'folder' });
     else if (change.is === 'link' && isFree(tree, path))
       tree.set(path, { is: 'link', target: relative(dirname(`/${path}`), `/${CONSTANT_FILE}`) });
+  }
+
+  #addMany(folder: string, count: number, tree: Map<string, Entry>): void {
+    if (!isFree(tree, folder)) return;
+    for (let nth = 0; nth < count; nth += 1) {
+      const name = `holiday-with-the-whole-family-at-the-sea-in-the-summer-picture-${nth}.jpg`;
+      tree.set(`${folder}/${name}`, { is: 'file', content: this.#noise(20), mode: USUAL_MODE, isOfMany: true });
+    }
   }
 
   #alter(change: Change & { path: string }, file: Entry & { is: 'file' }, tree: Map<string, Entry>): void {
@@ -126,6 +145,15 @@ export class VariedFiles {
     this.#writes += 1;
     return createHash('shake128', { outputLength }).update(`file ${this.#writes}`).digest();
   }
+}
+
+/**
+ * Of the files, only the one that every backup has had gets old. A job that selects by time may rightly miss another,
+ * which would look as if it had always been there. The time is old by the real clock too.
+ */
+function makeOld(root: string, days: number): void {
+  const time = new Date(Date.now() - days * DAY_MS);
+  for (const name of [CONSTANT_FILE, DATA_FOLDER, '']) lutimesSync(join(root, name), time, time);
 }
 
 function removeWithEmptyFolders(root: string, name: string): void {
@@ -144,7 +172,7 @@ function differenceAt(root: string, name: string, wanted: Entry, found: Files): 
   }
   const content = found.get(name);
   if (!content?.equals(wanted.content))
-    return told(content ? 'has other content' : 'is missing', ...sortsOf(name, wanted.content.length));
+    return told(content ? 'has other content' : 'is missing', ...sortsOf(name, wanted));
   const mode = (entry?.mode ?? 0) & 0o777;
   if (mode === wanted.mode) return undefined;
   return told(`has the mode ${mode.toString(8)} instead of ${wanted.mode.toString(8)}`, 'modes');
@@ -154,11 +182,13 @@ function shown(name: string): string {
   return name.length > LONGEST_SHOWN ? `"…${name.slice(-LONGEST_SHOWN / 2)}"` : `"${name}"`;
 }
 
-function sortsOf(name: string, bytes: number): readonly DataSort[] {
+function sortsOf(name: string, { content, isOfMany }: Entry & { is: 'file' }): readonly DataSort[] {
+  const bytes = content.length;
   const tests: readonly (readonly [DataSort, boolean])[] = [
     ['hidden-files', /(^|\/)\./.test(name)],
     ['odd-names', /(^|\/)-|[^\w./-]/.test(name)],
     ['deep-files', name.split('/').length > DEEP_FOLDERS],
+    ['many-files', isOfMany === true],
     ['empty-files', bytes === 0],
     ['large-files', bytes >= LARGE_BYTES],
   ];

@@ -15,16 +15,31 @@ const sortsOfTables = new Map<string, DataSort>([
   ['four_byte_text', 'four-byte-text'],
   ['binary_data', 'binary-data'],
   ['null_values', 'nulls'],
+  ['date_values', 'dates'],
+  ['decimal_values', 'decimals'],
+  ['json_values', 'json'],
+  ['long_rows', 'long-rows'],
+  ['long_table', 'long-tables'],
+  ['children', 'foreign-keys'],
+  ['computed', 'generated-columns'],
 ]);
 const sortsOfTypes = new Map<string, DataSort>([
   ['sequence', 'sequences'],
   ['view', 'views'],
   ['trigger', 'triggers'],
   ['routine', 'routines'],
+  ['foreign key', 'foreign-keys'],
+  ['generated column', 'generated-columns'],
 ]);
 const TEXTS = 'other_text';
+/** The characters in each row of the long table. */
+const LONG_TABLE_ROW = 90;
 
 const hexOf = (value: string): string => Buffer.from(value).toString('hex');
+const noiseOf = (characters: number, seed: number): string =>
+  createHash('shake128', { outputLength: Math.ceil(0.75 * characters) })
+    .update(`${seed}`)
+    .digest('base64');
 const titleOf = ({ type, name }: Item): string => `the ${type} ${name}`;
 
 /** One for each database. */
@@ -54,10 +69,21 @@ export class VariedRows {
         insert(/[\u{10000}-\u{10ffff}]/u.test(change.value) ? 'four_byte_text' : TEXTS, literal);
       } else if (change.is === 'binary') insert('binary_data', dialect.bytes(change.hex));
       else if (change.is === 'null') insert('null_values', 'NULL', "''", "'NULL'");
+      else if (change.is === 'longRow') insert('long_rows', `'${noiseOf(change.bytes, 0)}'`);
+      else if (change.is === 'longTable')
+        this.#values.set(
+          'long_table',
+          Array.from({ length: change.rows }, (_, nth) => `'${noiseOf(LONG_TABLE_ROW, nth)}'`),
+        );
       else if (change.is === 'deleteRow') this.#values.get(TEXTS)?.shift();
       else if (change.is === 'object') this.#objects.add(change.object);
       else this.hasSample ||= change.is === 'sample';
     }
+  }
+
+  /** Whether the next version has more than the plain tables. */
+  get isVaried(): boolean {
+    return this.hasSample || this.#values.size + this.#objects.size > 0;
   }
 
   /** The statements that add the next version to a database. */
@@ -65,14 +91,14 @@ export class VariedRows {
     const { textType, bytesType, objects } = this.dialect;
     const tables = [...this.#values].flatMap(([table, literals]) => [
       `CREATE TABLE ${table} (content ${table === 'binary_data' ? bytesType : textType})`,
-      ...literals.map((literal) => `INSERT INTO ${table} VALUES (${literal})`),
+      ...(literals.length > 0 ? [`INSERT INTO ${table} VALUES (${literals.join('), (')})`] : []),
     ]);
     return [...tables, ...[...this.#objects].flatMap((object) => objects[object])];
   }
 
   /** Notes what the database holds as a version, and gives the number of things beside the plain tables. */
   async remember(version: number, query: Query): Promise<number> {
-    const items = this.hasSample || this.statements.length > 0 ? await this.#items(query) : [];
+    const items = this.isVaried ? await this.#items(query) : [];
     this.#versions.set(version, items);
     return items.length;
   }
@@ -109,7 +135,7 @@ function differenceOf(wanted: Item, found: Item | undefined): Difference | undef
   ] as const;
   const told = (what: string): Difference => ({
     text: `${titleOf(wanted)} ${what}`,
-    sorts: sorts.flatMap((sort) => sort ?? []),
+    sorts: [...new Set(sorts.flatMap((sort) => sort ?? []))],
   });
   if (found === undefined) return told('is missing');
   const lacking = surplus(rows, found.rows ?? []).length;

@@ -15,6 +15,9 @@ export type Files = ReadonlyMap<string, Buffer>;
 /** The files of a folder that change with each version. */
 export const names = { data: 'db/data.bin', version: 'version.txt' };
 
+/** The folder that has the data and the logs. */
+export const DATA_FOLDER = 'db';
+
 /** The file of a folder that never changes. */
 export const CONSTANT_FILE = 'constant.txt';
 
@@ -37,6 +40,8 @@ export class Versions {
   /** The versions that have changed once more while they were saved. A backup may have either state, but no mixture. */
   readonly #amended = new Set<number>();
   readonly #grown = new Set<number>();
+  /** The versions in which no file of the data's folder could be read. */
+  readonly #closed = new Set<number>();
 
   constructor({ source, sourceMegabytes, consistent }: Pick<JobFile, 'source' | 'sourceMegabytes' | 'consistent'>) {
     this.isFile = source === 'file';
@@ -45,7 +50,8 @@ export class Versions {
   }
 
   /** The files of a new version. */
-  add(version: number): Files {
+  add(version: number, isFolderUnreadable = false): Files {
+    if (isFolderUnreadable) this.#closed.add(version);
     this.#written.push(version);
     return this.#files(version, false);
   }
@@ -93,11 +99,18 @@ export class Versions {
 
   /** In the place of a file that it cannot read, a tool such as rsync keeps the copy from an earlier run. */
   #lacksOnlyUnreadable(found: Files, version: number): boolean {
-    const others = new Map([...this.#files(version, false)].filter(([name]) => name !== names.data));
-    const data = found.get(names.data);
-    const isEarlier = (each: number) =>
-      each < version && data?.equals(this.#files(each, false).get(names.data) ?? data);
-    return differences(found, others).length === 0 && (data === undefined || this.#written.some(isEarlier));
+    const isUnreadable = (name: string): boolean =>
+      this.#closed.has(version) ? name.startsWith(`${DATA_FOLDER}/`) : name === names.data;
+    const isMissingOrEarlier = (name: string): boolean => {
+      const content = found.get(name);
+      const isOf = (each: number) => each <= version && content?.equals(this.#files(each, false).get(name) ?? content);
+      return content === undefined || this.#written.findLast(isOf) !== undefined;
+    };
+    const wanted = [...this.#files(version, false)];
+    const others = new Map(wanted.filter(([name]) => !isUnreadable(name)));
+    return (
+      differences(found, others).length === 0 && wanted.every(([name]) => others.has(name) || isMissingOrEarlier(name))
+    );
   }
 
   #problemWith(found: Files, version: number): string {

@@ -10,6 +10,7 @@ import {
   type PlainRequest,
   sendSigned,
 } from '../../../../../adapters/objects/signedRequest.ts';
+import { durations } from '../../../../host/durations.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { Scope } from '../../../../host/processes/scope.ts';
 import { accessTo, startSeaweed } from '../../../../host/processes/seaweed.ts';
@@ -57,7 +58,14 @@ export async function startStore(
   const keys = { accessKey: 'tabletproof', secretKey: randomUUID() };
   const endpoint = await startObjectEndpoint({ ...keys, buckets: [bucket] });
   Scope.adopt(endpoint);
-  return { endpoint: endpoint.url, bucket, region: 'us-east-1', style: 'path', timeoutMs: 60_000, ...keys };
+  return {
+    endpoint: endpoint.url,
+    bucket,
+    region: 'us-east-1',
+    style: 'path',
+    timeoutMs: durations.backups.storeRequestMs,
+    ...keys,
+  };
 }
 
 /** Passes requests on, and tells the times of objects by the job's clock. */

@@ -20,7 +20,7 @@ import type { JobFile } from '../file.ts';
 import type { Variables } from '../sources/source.ts';
 import { JobBucket, startStore } from './bucket.ts';
 import { Neighbours } from './neighbours.ts';
-import type { JobStore, Launch, StoreChanges } from './store.ts';
+import { compressedSize, type JobStore, type Launch, LEAST_BACKUP_BYTES, type StoreChanges } from './store.ts';
 
 /** The variables by which the AWS CLI and SDKs, OpenSSL, Go, curl, Python and Node.js learn whom to trust. */
 const trustVariables = [
@@ -48,6 +48,8 @@ export class BucketStore implements JobStore {
   readonly members: JobStore['members'];
   onRequest = (): void => {};
   #read: string[] = [];
+  /** After compression. They are counted only until they are enough for a backup. */
+  #uploadedBytes = 0;
   readonly #held = new Set<string>();
   /** By each key that has changed: whether the first request for it was a deletion. */
   readonly #changes = new Map<string, boolean>();
@@ -96,6 +98,10 @@ export class BucketStore implements JobStore {
     return [...this.bucket.objects.keys()];
   }
 
+  get hasEnoughData(): boolean {
+    return this.#uploadedBytes >= LEAST_BACKUP_BYTES;
+  }
+
   get isEmptied(): boolean {
     return this.bucket.objects.size > 0 && this.#held.size === 0;
   }
@@ -113,10 +119,11 @@ export class BucketStore implements JobStore {
     }
   }
 
-  async watchReads(launch: Launch<unknown>): Promise<readonly string[]> {
-    this.#read = [];
-    await launch([]);
-    return this.#read.splice(0);
+  async watchReads(launch: Launch<unknown>, read: string[]): Promise<void> {
+    this.#read = read;
+    await launch([]).finally(() => {
+      this.#read = [];
+    });
   }
 
   takeChanges(): StoreChanges {
@@ -133,6 +140,7 @@ export class BucketStore implements JobStore {
     const { kind, keys } = message;
     if (this.bucket.runs > 0) this.onRequest();
     if (kind === 'put' || kind === 'delete') for (const key of keys) this.#held[kind === 'put' ? 'add' : 'delete'](key);
+    if (kind === 'put' && !this.hasEnoughData) this.#uploadedBytes += compressedSize(message.body);
     if (kind === 'list') this.#read.push(parameter(message, 'prefix') ?? '');
     else if (kind === 'read') this.#read.push(...keys);
     else for (const key of keys) if (!this.#changes.has(key)) this.#changes.set(key, kind === 'delete');
@@ -144,7 +152,15 @@ async function withTls(plain: Server, folder: string, processes: Processes) {
   const certificate = join(folder, 'certificate.pem');
   const key = join(folder, 'key.pem');
   const algorithm = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
-  const subject = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=IP:127.0.0.1,DNS:localhost,DNS:*.localhost'];
+  // The job's clock may be decades ahead.
+  const subject = [
+    '-days',
+    '36500',
+    '-subj',
+    '/CN=localhost',
+    '-addext',
+    'subjectAltName=IP:127.0.0.1,DNS:localhost,DNS:*.localhost',
+  ];
   try {
     await processes.run('openssl', ['req', '-x509', ...algorithm, ...subject, '-keyout', key, '-out', certificate]);
   } catch (error) {

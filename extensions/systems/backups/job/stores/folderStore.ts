@@ -17,9 +17,10 @@ import { isWithin, pathsIn } from '../fence/mirror.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import { pathRoles } from '../file.ts';
 import type { Variables } from '../sources/source.ts';
+import { filesIn } from '../sources/versions.ts';
 import { FolderTree } from './folderTree.ts';
 import { PowerCuts } from './powerCuts.ts';
-import type { JobStore, Launch, StoreChanges } from './store.ts';
+import { compressedSize, type JobStore, type Launch, LEAST_BACKUP_BYTES, type StoreChanges } from './store.ts';
 
 /** The suffixes that `mktemp` and rsync give temporary files. They would make each run's operations look new. */
 export const RANDOM_SUFFIX =
@@ -42,6 +43,8 @@ export class FolderStore implements JobStore {
   #interceptor: Interceptor | undefined;
   #read: string[] = [];
   #hasWritten = false;
+  /** Whether a file may have got a time from the real clock since the kit last looked. */
+  #hasNewFiles = false;
   /** While the disk is full: how many bytes it holds. What the job removes then makes room again. */
   #capacity: number | undefined;
 
@@ -54,7 +57,9 @@ export class FolderStore implements JobStore {
     this.#shownPath = place.fixedPathOf(pathRoles.store) ?? this.#tree.path;
     this.variables = { BACKUP_DIR: this.#shownPath };
     this.#power = new PowerCuts(this.#tree.path, this.#shownPath, place);
-    this.#changesGate = new CallGate(place, 'changes', changingCalls, (call) => this.#beforeChange(call));
+    // A clean-up lists the folder before it looks at the times of the files.
+    const calls = clock.library ? [...changingCalls.calls, 'getdents64' as const] : changingCalls.calls;
+    this.#changesGate = new CallGate(place, 'changes', { ...changingCalls, calls }, (call) => this.#beforeChange(call));
     this.#readsGate = new CallGate(place, 'opens', openingCalls, (call) => this.#beforeOpen(call));
     this.members = {
       ...this.#denials.faults,
@@ -64,7 +69,11 @@ export class FolderStore implements JobStore {
         this.#capacity = undefined;
       },
       recordDisk: () => this.#power.record(),
-      crashDisk: (choice) => this.#power.crash(choice),
+      crashDisk: (choice) => {
+        const crash = this.#power.crash(choice);
+        this.#dateNewFiles();
+        return crash;
+      },
     };
   }
 
@@ -77,6 +86,11 @@ export class FolderStore implements JobStore {
 
   get names(): readonly string[] {
     return this.#tree.files;
+  }
+
+  get hasEnoughData(): boolean {
+    const sizes = [...filesIn(this.#tree.path).values()].map(compressedSize);
+    return sizes.reduce((sum, size) => sum + size, 0) >= LEAST_BACKUP_BYTES;
   }
 
   get isEmptied(): boolean {
@@ -99,13 +113,15 @@ export class FolderStore implements JobStore {
   }
 
   async backUp(launch: Launch<unknown>): Promise<void> {
-    await launch([...this.#power.wordsForRun(), ...this.#changesGate.words]);
+    this.#dateNewFiles();
+    await launch([...this.#power.wordsForRun(), ...this.#changesGate.words]).finally(() => this.#dateNewFiles());
   }
 
-  async watchReads(launch: Launch<unknown>): Promise<readonly string[]> {
-    this.#read = [];
-    await launch(this.#readsGate.words);
-    return this.#read.splice(0);
+  async watchReads(launch: Launch<unknown>, read: string[]): Promise<void> {
+    this.#read = read;
+    await launch(this.#readsGate.words).finally(() => {
+      this.#read = [];
+    });
   }
 
   takeChanges(): StoreChanges {
@@ -113,8 +129,13 @@ export class FolderStore implements JobStore {
   }
 
   age(days: number): void {
-    const { horizonDays, offsetMs } = this.clock;
-    if (days > 0) this.#tree.age(days, horizonDays > 0 && days > horizonDays ? offsetMs : 0);
+    const { horizonDays, offsetMs, library } = this.clock;
+    if (days > 0 && library === undefined) this.#tree.age(days, horizonDays > 0 && days > horizonDays ? offsetMs : 0);
+  }
+
+  #dateNewFiles(): void {
+    if (this.clock.library) this.#tree.dateNewFiles(this.clock.offsetMs);
+    this.#hasNewFiles = false;
   }
 
   /** The path from the folder, if it lies in the folder. */
@@ -129,10 +150,13 @@ export class FolderStore implements JobStore {
   }
 
   #beforeChange(call: Call): CallAnswer | Promise<CallAnswer> {
+    if (call.name === 'getdents64' && this.#hasNewFiles && this.#nameOf(call.fileOf(0)) !== undefined)
+      this.#dateNewFiles();
     const exists = (path: string): boolean => entryAt(join(this.#tree.path, this.#nameOf(path) ?? '')) !== undefined;
     const operation = operationOf(call, exists);
     if (operation === undefined || (this.#nameOf(operation.path) ?? this.#nameOf(operation.from)) === undefined) return;
     this.onRequest();
+    this.#hasNewFiles = true;
     this.#hasWritten ||= operation.verb === 'write';
     return this.#request(operation);
   }

@@ -49,15 +49,29 @@ export class FolderTree {
    * @param offsetMs is taken from such a time too, once so many days have passed that every backup is due to expire.
    */
   age(days: number, offsetMs: number): void {
+    // Each night begins a little later than the last, as the clock has it.
+    this.#shift((timeMs) => (timeMs > Date.now() + DAY_MS ? -offsetMs : -(days * DAY_MS + 1000)));
+  }
+
+  /** Gives what the kernel has dated by the real clock its time by the job's, for programs that run under libfaketime. */
+  dateNewFiles(offsetMs: number): void {
+    this.#shift((timeMs) => (Math.abs(timeMs - Date.now()) < DAY_MS ? offsetMs : 0));
+  }
+
+  /** @param shiftOf gives the milliseconds that are added to a time. */
+  #shift(shiftOf: (timeMs: number) => number): void {
     const entries = this.#entries();
-    const aged = new Set<number>();
-    for (const [name, entry] of entries) {
-      const isAhead = entry.mtimeMs > Date.now() + DAY_MS;
-      if (aged.has(entry.ino) || (isAhead && offsetMs === 0)) continue;
-      aged.add(entry.ino);
-      // Each night begins a little later than the last, as the clock has it.
-      const time = (entry.mtimeMs - (isAhead ? offsetMs : days * DAY_MS + 1000)) / 1000;
-      lutimesSync(`${this.path}/${name}`, time, time);
+    const shifted = new Set<number>();
+    for (const [name, { ino, mtimeMs }] of entries) {
+      const shiftMs = shiftOf(mtimeMs);
+      if (shifted.has(ino) || shiftMs === 0) continue;
+      shifted.add(ino);
+      const time = (mtimeMs + shiftMs) / 1000;
+      try {
+        lutimesSync(`${this.path}/${name}`, time, time);
+      } catch {
+        // A job that is running has renamed or removed the file.
+      }
     }
     for (const [name, entry] of this.#entries()) {
       const before = entries.get(name);

@@ -51,6 +51,9 @@ export class Neighbours {
       for (const copy of copies) await this.bucket.copy(key, copy);
       this.#keys.push(...copies);
     }
+    const stored = await this.bucket.keys();
+    if (this.#keys.length > 0 && !this.#keys.some((key) => stored.includes(key)))
+      throw new Error('the bucket has kept no object of a neighbour');
     return this.#keys;
   };
 }

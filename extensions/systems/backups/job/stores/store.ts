@@ -3,6 +3,7 @@
  * faults and learns what the job has read and changed. `bucketStore.ts` and `folderStore.ts` implement it.
  */
 
+import { deflateRawSync } from 'node:zlib';
 import type { Backups, FaultName, RequestFaults, StoreFaults } from '../../driver.ts';
 import type { Variables } from '../sources/source.ts';
 
@@ -12,6 +13,14 @@ export interface StoreChanges {
   readonly changed: readonly string[];
   /** Those that were there before, and have gone. */
   readonly removed: readonly string[];
+}
+
+/** The smallest source has more random bytes than this, which no backup can compress. */
+export const LEAST_BACKUP_BYTES = 5000;
+
+/** How many bytes some content takes when it is compressed, as far as that matters for {@link LEAST_BACKUP_BYTES}. */
+export function compressedSize(content: Buffer): number {
+  return content.length > 2 ** 20 ? LEAST_BACKUP_BYTES : deflateRawSync(content).length;
 }
 
 /** Runs a command with these words before it. */
@@ -31,14 +40,16 @@ export interface JobStore {
   readonly description: string;
   /** The keys or files that the job has stored. */
   readonly names: readonly string[];
+  /** Whether the job has stored enough for a backup of its source, however well that was compressed. */
+  readonly hasEnoughData: boolean;
   /** Whether it has held something, and holds nothing now. */
   readonly isEmptied: boolean;
   /** Called at each request of a run. */
   onRequest: () => void;
   /** Makes a backup. Faults are for backups only, and not for the commands by which the kit looks. */
   backUp(launch: Launch<unknown>): Promise<void>;
-  /** Runs a restore, and gives the prefixes of all the keys or files that it has read or listed. */
-  watchReads(launch: Launch<unknown>): Promise<readonly string[]>;
+  /** Runs a restore, and adds to `read` the prefixes of all the keys or files that it reads or lists. */
+  watchReads(launch: Launch<unknown>, read: string[]): Promise<void>;
   /** Lets the job see an empty store for the time of some work. What it stores there is thrown away. */
   whileEmpty(work: () => Promise<unknown>): Promise<void>;
   /** What has happened since the last call. */
