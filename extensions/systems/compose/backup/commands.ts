@@ -1,6 +1,7 @@
 /** Runs the commands of a compose file's backup in the containers of its service. */
 
 import { text } from 'node:stream/consumers';
+import { stripVTControlCharacters } from 'node:util';
 import { lastLines } from '../../../host/processes/output.ts';
 import { JobError } from '../../backups/job/errors.ts';
 import { placeOf } from '../file/read.ts';
@@ -49,7 +50,7 @@ export interface Ended {
 }
 
 /** The last words of a command, as the end of a sentence. */
-export const lastWordsOf = (output: string): string => withoutPasswords(lastLines(output));
+export const lastWordsOf = (output: string): string => withoutPasswords(lastLines(stripVTControlCharacters(output)));
 
 /** The commands of one copy. */
 export class BackupCommands {

@@ -15,6 +15,8 @@ import type { Parts } from './parts.ts';
 const { patienceMs, writerMs, pollMs } = durations.composeBackup;
 /** The first round may have begun before the job was held. */
 const ROUNDS_WHILE_HELD = 3;
+/** How programs say that they have not reached a server. */
+const OF_THE_NETWORK = /resol|lookup|network|connect|timed? ?out|remote|upload/i;
 
 /** The runs of one copy's job. */
 export class Nights {
@@ -67,7 +69,10 @@ export class Nights {
     await this.fill(false);
     if (failure !== undefined && !this.#hasWorked) {
       const program = remoteProgramOf(viewOf(layout.cluster.project, layout.backup.service), layout.backup.run);
-      const advice = program ? `. The job may call ${program}, but reaches no remote. ${FOR_A_REMOTE}` : '';
+      const advice =
+        program && OF_THE_NETWORK.test(failure)
+          ? `. The job may call ${program}, but reaches no remote. ${FOR_A_REMOTE}`
+          : '';
       throw commands.mistake(`without any fault, ${failure}${advice}`);
     }
     this.#hasWorked = true;

@@ -24,7 +24,7 @@ import type { Layout } from './layout.ts';
 import { Listings } from './listings.ts';
 import { Nights } from './nights.ts';
 import type { Parts } from './parts.ts';
-import { Sample } from './sample.ts';
+import { Sample, SPARE_ID } from './sample.ts';
 import { Volumes } from './volumes.ts';
 
 const USUAL_COPIES = 3;
@@ -106,7 +106,7 @@ async function openCopy(blueprint: Blueprint, layout: Layout, isFirst: boolean):
   const { commands, database, stack } = parts;
   const operations = await database.live();
   if (isFirst) {
-    await operations.write('tabletproof-first');
+    await operations.write(SPARE_ID);
     await database.expectLosable();
     await database.live();
   }

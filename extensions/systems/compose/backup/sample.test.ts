@@ -38,7 +38,7 @@ test('a copy of any one moment restores, and lacks just the later writes', async
 test.each<[string, (early: Tables, late: Tables) => Tables]>([
   ["none of the test's data", () => ({ ids: new Map(), rows: {} })],
   ['lacks 1 write from before', (early) => ({ ...early, rows: {} })],
-  ['lacks 1 write from before', (early) => ({ ...early, ids: early.ids.set('tabletproof-large-0', 'cut') })],
+  ['lacks 1 write from before', (early) => ({ ...early, ids: early.ids.set('w1', 'cut') })],
   ['tables are of different moments', ({ ids }, { rows }) => ({ ids, rows })],
   [
     'a part of the transaction',

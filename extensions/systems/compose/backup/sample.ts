@@ -65,18 +65,23 @@ export interface Compared extends Comparison {
   readonly lostWrites?: number;
 }
 
-const markOf = (version: number): string => `tabletproof-night-${version}`;
+/** Ids have the form that the commands of a user are promised. The last write of each version has a number of its own. */
+const idOf = (number: number): string => `w${number}`;
+const markOf = (version: number): string => idOf(1_000_000 + version);
+
+/** An id that no version has. */
+export const SPARE_ID = idOf(0);
 
 /** The data of one copy. */
 export class Sample {
   readonly #large = new Map(
     Array.from({ length: LARGE.count }, (_, nth) => [
-      `tabletproof-large-${nth}`,
+      idOf(1 + nth),
       randomBytes((LARGE.bytes * 3) / 4).toString('base64'),
     ]),
   );
   readonly #nights: Night[] = [];
-  #count = 0;
+  #count = LARGE.count;
 
   /**
    * Writes a version. The data is read first, since a database may lose writes of its own when the kit kills it, and
@@ -142,7 +147,7 @@ export class Sample {
 
   #nextId(): string {
     this.#count += 1;
-    return `tabletproof-${this.#count}`;
+    return idOf(this.#count);
   }
 }
 
