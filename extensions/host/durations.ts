@@ -64,6 +64,10 @@ export const durations = {
     redisClusterCallMs: 5000,
     /** An object store may wait for a silent node for some seconds before it answers without it. */
     s3CallMs: 15_000,
+    /** How long a server may take to pass on, and then to discard, the log that a client has filled. */
+    discardLogMs: 10_000,
+    /** MongoDB keeps its oplog until a checkpoint has passed it, and takes one every minute. `fsync` does not count. */
+    mongodbCheckpointMs: 75_000,
     /** How long the command WAIT of Redis lets the replicas take to confirm a write. */
     redisWaitMs: 1000,
     /** How long a call to MongoDB waits for a server that is down, or for a free connection. */

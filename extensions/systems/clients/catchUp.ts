@@ -7,10 +7,10 @@ import type { FindLeader } from './routing.ts';
 export const MEGABYTE = 2 ** 20;
 
 /** A larger log would take too long to fill, and may not fit on a node's disk. */
-const MOST_LOG_BYTES = 256 * MEGABYTE;
+export const MOST_LOG_BYTES = 256 * MEGABYTE;
 
 /** The `compact` of a server that keeps so much of its log, or the reason why there is none. */
-export function discarding(setting: string, bytes: number, compact: () => Promise<void>): CatchUp {
+export function discarding(setting: string, bytes: number, compact: () => Promise<unknown>): CatchUp {
   if (bytes <= MOST_LOG_BYTES) return { compact };
   const reason = `${setting} keeps ${Math.round(bytes / MEGABYTE)} MB of the log, and the kit fills at most ${MOST_LOG_BYTES / MEGABYTE} MB`;
   return { unavailable: { compact: reason } };

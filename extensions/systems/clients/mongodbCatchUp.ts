@@ -1,6 +1,8 @@
 /** Counts the initial syncs of a MongoDB member, and overflows the oplog from which it could go on. */
 
 import type { Db } from 'mongodb';
+import { durations } from '../../host/durations.ts';
+import { retry } from '../../host/processes/attempts.ts';
 import { Counters, discarding, expectLeader, MEGABYTE, withoutCatchUp } from './catchUp.ts';
 import type { CatchUp } from './client.ts';
 import type { FindLeader } from './routing.ts';
@@ -25,13 +27,36 @@ export async function mongodbCatchUp(
   const local = await on(await expectLeader(findLeader), 'local');
   const { maxSize } = await local.command({ collStats: 'oplog.rs' });
   if (maxSize === undefined) return withoutCatchUp('the server has no oplog');
-  async function overflow(): Promise<void> {
-    const database = await on(await expectLeader(findLeader));
-    const fillers = database.collection('tabletproof_filler', { writeConcern: { w: 1 } });
-    for (let bytes = 0; bytes < OVERFLOW * Number(maxSize) + 4 * MEGABYTE; bytes += MEGABYTE) {
+  async function fill(leader: string, bytes: number): Promise<void> {
+    const fillers = (await on(leader)).collection('tabletproof_filler', { writeConcern: { w: 1 } });
+    for (let written = 0; written < bytes; written += MEGABYTE) {
       const { insertedId } = await fillers.insertOne({ filler: 'x'.repeat(MEGABYTE) });
       await fillers.deleteOne({ _id: insertedId });
     }
+  }
+  /** Gives false if the oplog has stayed, as it does while no majority of the members has confirmed its entries. */
+  async function overflow(): Promise<boolean> {
+    const leader = await expectLeader(findLeader);
+    const oplog = (await on(leader, 'local')).collection('oplog.rs');
+    const timeAt = async (end: 1 | -1) =>
+      (await oplog.findOne({}, { sort: { $natural: end }, projection: { ts: 1 } }))?.ts;
+    const newest = await timeAt(-1);
+    // The section of that entry can go only once a checkpoint has passed its end.
+    await fill(leader, (OVERFLOW - 1) * Number(maxSize) + 2 * MEGABYTE);
+    const sectionEnd = await timeAt(-1);
+    await fill(leader, Number(maxSize) + 2 * MEGABYTE);
+    const expectCheckpoint = async (): Promise<void> => {
+      const { lastStableRecoveryTimestamp: saved } = await (await on(leader, 'admin')).command({ replSetGetStatus: 1 });
+      if (saved?.greaterThan(sectionEnd) === false) throw new Error('no checkpoint has passed the entries');
+    };
+    // Only a further write makes the server look at the entries again.
+    const expectCut = async (): Promise<boolean> => {
+      await fill(leader, MEGABYTE);
+      if ((await timeAt(1))?.greaterThan(newest)) return true;
+      throw new Error('the oplog has its old entries');
+    };
+    await retry(expectCheckpoint, durations.clients.mongodbCheckpointMs).catch(() => undefined);
+    return retry(expectCut, durations.clients.discardLogMs).catch(() => false);
   }
   return { fullCopies, ...discarding('oplogSize', Number(maxSize), overflow) };
 }

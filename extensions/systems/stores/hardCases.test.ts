@@ -305,6 +305,12 @@ describe('a full copy', { tags: 'long' }, () => {
     ]);
   });
 
+  test('is not expected of a store that says that its log has stayed', async () => {
+    const open = () => ({ ...copying(false), compact: async () => false });
+    const { totals } = await check(open, { scenarios: ['log is discarded'] });
+    expect(totals?.incidents).toMatchObject([{ happened: 'a follower crashed, and the log was kept for it' }]);
+  });
+
   test('that a crash has interrupted must begin again', async () => {
     expect(await check(() => copying(false), receiver)).toMatchObject({ verdict: 'conforms', unproven: [] });
     const { findings } = await check(() => copying(true), receiver);

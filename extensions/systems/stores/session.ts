@@ -211,7 +211,7 @@ export class StoreSession implements Session<StoreStep> {
     await this.#cluster.write();
     if (!this.run.isFailing)
       await this.run.retry(
-        'compact',
+        { method: 'compact', kept: (isDiscarded) => (isDiscarded === false ? { value: false } : {}) },
         () => replicationOf(this.driver).compact?.(),
         durations.calls.operatorMs(this.run.settleMs),
       );

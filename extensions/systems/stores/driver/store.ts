@@ -74,7 +74,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   removeNode?(node: string): Promise<unknown>;
   /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
   repair?(): Promise<unknown>;
-  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. */
+  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. `false` says that the log has stayed. */
   compact?(): Promise<unknown>;
   /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
   readonly crashPointsMs?: number;

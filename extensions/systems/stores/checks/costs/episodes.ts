@@ -82,7 +82,7 @@ export class Episodes implements View {
     this.#rounds = context.view(Rounds);
   }
 
-  readonly follow: Follower = (event, line) => {
+  readonly follow: Follower = (event, line, call) => {
     if (this.#isOver) this.all = [];
     this.#isOver =
       event.type === 'ended' ||
@@ -96,7 +96,8 @@ export class Episodes implements View {
     else if (event.type === 'exited') this.current?.starts.set(event.node, 'afterExit');
     else if (event.type === 'step' && this.#steps[event.step]?.do === 'outlast') this.#noteLongOutage();
     else if (event.type === 'call' && event.method === 'fillDisk') this.#relieve({ line, atMs: event.atMs });
-    else if (event.type === 'call' && event.method === 'compact') this.#harden(', and the log was discarded');
+    else if (event.type === 'answer' && call?.method === 'compact' && event.error === undefined)
+      this.#harden(event.value === false ? ', and the log was kept for it' : ', and the log was discarded');
   };
 
   /** A procedure's episode goes on when the cluster comes to rest between two of its steps. */
