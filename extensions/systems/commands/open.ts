@@ -168,6 +168,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       nodes: [NODE],
       settleMs: node.settleMs,
       jobs: 2,
+      readsEndWriter: !runsForEachId(file),
       ...operationsOf(file, node),
       ...(compact !== undefined && { compact: () => node.run(compact) }),
       ...(budget !== undefined && { budget }),

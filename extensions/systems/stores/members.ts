@@ -32,6 +32,7 @@ export const storeMembers: MemberTypes<Store> = {
   addNode: 'function?',
   removeNode: 'function?',
   budget: 'object?',
+  readsEndWriter: 'boolean?',
   staleReads: 'boolean?',
   writeTimeoutMs: 'count?',
   outageMs: 'count?',

@@ -18,6 +18,7 @@ import {
   longOutageMs,
   outlook,
 } from '../state/quorum.ts';
+import { Rounds } from '../state/rounds.ts';
 import { keys } from '../workloads/keys.ts';
 import { transactions } from '../workloads/transactions.ts';
 import { Client } from './client.ts';
@@ -47,6 +48,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   readonly roles: Roles;
   readonly liveness: Waiting;
   readonly load: Load;
+  readonly #rounds: Rounds;
   readonly #probes: Probes;
   /** The node that has got an empty disk since the cluster last came to rest. */
   #emptied: string | undefined;
@@ -70,6 +72,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     this.client = new Client(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
     this.liveness = new waits(driver, run, this.client, this.roles);
+    this.#rounds = run.view(Rounds);
     this.load = new Load(this.client, run, () => (this.hasQuorum ? this.liveness.probeAfterMs : undefined));
     this.#probes = new Probes(driver, this.nodes.outages, this.client, () =>
       durations.waits.faultProbeMs(this.liveness.patienceMs),
@@ -100,7 +103,9 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   /** Starts the load, and lets it come up to speed. */
   async startLoad(): Promise<void> {
     this.#isRecovered = false;
-    this.load.start(this.liveness.answerMs);
+    // A writer that is closed for each read saves at that pace, and would seem to lose no more than that.
+    const wouldHideLoss = this.driver.readsEndWriter === true && this.#rounds.isPlanned;
+    this.load.start(this.liveness.answerMs, !wouldHideLoss);
     if (!this.hasQuorum || !(await this.liveness.write())) return;
     await this.load.advance(WRITES.atLeast, durations.load.firstWritesMs(this.run.settleMs));
     // A store with little data may never have flushed or rotated a file.

@@ -55,8 +55,8 @@ export class Load {
     return this.#shifts.length > 0;
   }
 
-  /** Starts the writers and a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
-  start(ms: number): void {
+  /** Starts the writers, and usually a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
+  start(ms: number, hasReaders = true): void {
     if (this.isRunning) return;
     this.run.observe('load', true);
     this.#answerMs = ms;
@@ -66,10 +66,12 @@ export class Load {
       Array.from({ length: set.workload.writers }, () => () => this.#write(set, set.workload.restMs));
     const readerOf = (set: Dataset) => () =>
       set === data.ids && values.isForEachId ? this.#sample(durations.load.afterValueMs) : this.#read(set);
-    const rareSampler = values.isOffered && !values.isForEachId ? [() => this.#sample(durations.load.rareValueMs)] : [];
+    const clientsOf = (set: Dataset) => [...writersOf(set), ...(hasReaders ? [readerOf(set)] : [])];
+    const samplesRarely = hasReaders && values.isOffered && !values.isForEachId;
+    const rareSampler = samplesRarely ? [() => this.#sample(durations.load.rareValueMs)] : [];
     const others = data.sets.filter((set) => set !== data.ids);
-    this.#begin([...writersOf(data.ids), readerOf(data.ids), () => this.#probe()], 'outlasts a gap');
-    this.#begin([...others.flatMap((set) => [...writersOf(set), readerOf(set)]), ...rareSampler]);
+    this.#begin([...clientsOf(data.ids), () => this.#probe()], 'outlasts a gap');
+    this.#begin([...others.flatMap(clientsOf), ...rareSampler]);
   }
 
   /** Adds writers that never rest to a load that runs. They end with the load. */

@@ -82,6 +82,8 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   readonly strictPosix?: boolean;
   /** How much a fault may lose, and for how long it may stall writes. */
   readonly budget?: Budget;
+  /** Declares that a read closes the store's writer, which then saves. The load before a measured fault has no reads then. */
+  readonly readsEndWriter?: boolean;
   /** Declares that `read` may lag. It must then have every acknowledged write only once the system has settled. */
   readonly staleReads?: boolean;
   /** How long writes, or a read, are watched without a quorum. By default `settleMs`, but at most 12 s. */
