@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { alignedTable, numeric } from './alignedTable.ts';
+import { alignedTable, fittedTable, numeric } from './alignedTable.ts';
 
 test('a table is aligned, and its cells cannot break it', () => {
   const table = alignedTable(
@@ -10,4 +10,14 @@ test('a table is aligned, and its cells cannot break it', () => {
     ],
   );
   expect(table).toBe('name           n\na             10\nlong name[2J   7');
+});
+
+test('a table that is too wide wraps between words, and keeps a figure with its unit', () => {
+  const rows = [['rpl_semi_sync_master_timeout', 'by itself, within 1.6 s']];
+  expect(fittedTable(['change', 'back'], rows, 42).split('\n')).toEqual([
+    'change                        back',
+    'rpl_semi_sync_master_timeout  by itself,',
+    '                               within',
+    '                               1.6 s',
+  ]);
 });

@@ -25,12 +25,17 @@ export function alignedTable(columns: readonly Column[], rows: readonly (readonl
   return lines.map((line) => line.map(pad).join('  ').trimEnd()).join('\n');
 }
 
-/** A column stays this wide, even if the table then does not fit. */
-const NARROWEST = 12;
+/** A column stays as wide as its longest word, even if the table then does not fit. Only a longer word than this is broken. */
+const LONGEST_WORD = 40;
 
-/** A figure stays on the line of its unit. */
+/** A blank at which a line may end. A figure stays on the line of its unit. */
+const UNBOUND_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
+
 function linesOf(cell: string, width: number): string[] {
-  const bound = cell.replace(/(?<=\d) (?=(ms|s|min)\b)/g, '\u00a0');
+  const bound = cell
+    .split(UNBOUND_BLANK)
+    .map((word) => word.replace(' ', '\u00a0'))
+    .join(' ');
   return wrapAnsi(bound, width, { hard: true }).replaceAll('\u00a0', ' ').split('\n');
 }
 
@@ -38,11 +43,16 @@ function linesOf(cell: string, width: number): string[] {
 function widthsWithin(rows: readonly (readonly string[])[], room: number): readonly number[] {
   const heightWith = (widths: readonly number[]): number =>
     sumOf(rows.map((row) => Math.max(...widths.map((width, nth) => linesOf(row[nth] ?? '', width).length))));
+  const narrowest = (rows[0] ?? []).map((_, nth) => {
+    const words = rows.flatMap((row) => row[nth]?.split(UNBOUND_BLANK) ?? []);
+    return Math.min(LONGEST_WORD, Math.max(1, ...words.map(({ length }) => length)));
+  });
   let widths = (rows[0] ?? []).map((_, nth) => Math.max(1, ...rows.map((row) => row[nth]?.length ?? 0)));
   while (sumOf(widths) > room) {
     const choices = widths.flatMap((width, nth) => {
-      const narrower = widths.with(nth, Math.max(NARROWEST, Math.min(width - 1, room)));
-      return width > NARROWEST ? { narrower, width, height: heightWith(narrower) } : [];
+      const least = narrowest[nth] ?? 1;
+      const narrower = widths.with(nth, Math.max(least, Math.min(width - 1, room)));
+      return width > least ? { narrower, width, height: heightWith(narrower) } : [];
     });
     const [best] = choices.sort((one, other) => one.height - other.height || other.width - one.width);
     if (best === undefined) break;
