@@ -126,7 +126,7 @@ export class StoreSession implements Session<StoreStep> {
     await this.#rehearsal.finish();
     await cluster.heal();
     if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
-    if (cluster.isWornOut) this.run.isReusable = false;
+    if (cluster.isWornOut || this.#measuring.mayHaveDiverged(this.driver)) this.run.isReusable = false;
   }
 
   /** Only the copies of all nodes show that the lost writes are gone everywhere, and that nothing else is amiss. */

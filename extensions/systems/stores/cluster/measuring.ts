@@ -5,6 +5,7 @@
 
 import { durations } from '../../../host/durations.ts';
 import type { Run } from '../../history/run.ts';
+import type { Store } from '../driver/store.ts';
 import type { StoreStep } from '../goals/step.ts';
 import { NEXT_ROUND } from '../state/losses.ts';
 import { Reaction } from '../state/reaction.ts';
@@ -34,6 +35,12 @@ export class Measuring {
   /** Whether a step is taken although the scenario will fail, since the table still lacks what it shows. */
   isWanted(step: number): boolean {
     return this.run.isMeasuring && this.#rounds.includes(step);
+  }
+
+  /** Whether a measurement has lost writes, and no read shows that all nodes follow again. The next row would then be that of a damaged cluster. */
+  mayHaveDiverged({ nodes, readNode }: Store): boolean {
+    const hasLost = (): boolean => this.cluster.client.data.ids.due.some(({ excuse }) => excuse === 'lost');
+    return this.#rounds.isPlanned && nodes.length > 1 && readNode === undefined && hasLost();
   }
 
   /**

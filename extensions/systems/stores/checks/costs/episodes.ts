@@ -32,6 +32,8 @@ type Cause = keyof Restarts | 'by an operator';
 /** The causes of the faults that stop a node. Any other stop is an operator's. */
 const causes: Readonly<Record<string, Cause>> = { crash: 'afterCrash', power: 'afterPowerLoss' };
 
+const PARTIAL_RETURN = ', and only some returned';
+
 /** One or more faults that were in force without a break. */
 export interface Episode {
   readonly began: Moment;
@@ -89,6 +91,7 @@ export class Episodes implements View {
       (event.type === 'observed' && event.what === NEXT_ROUND) ||
       (event.type === 'waited' && event.for === 'contents' && !this.isAmidProcedure);
     const { reached } = this.#progress;
+    if (event.type === 'step') this.#notePartialReturn();
     if (event.type === 'scenario') this.#steps = event.steps;
     else if (reached) this.#takeMilestone(reached, { line, atMs: event.atMs });
     else if (event.type === 'fault') this.#take(event, { line, atMs: event.atMs });
@@ -133,9 +136,12 @@ export class Episodes implements View {
     return `${who} ${what}${length}${[...first.hardships].join('')}${further}`;
   }
 
-  /** Whether that row is one for several faults. */
+  /** Whether that row is one for several faults, or for one that ends in several steps. */
   get isMixed(): boolean {
-    return sumOf(this.all.map(({ aims }) => aims.size)) > 1;
+    return (
+      sumOf(this.all.map(({ aims }) => aims.size)) > 1 ||
+      this.all.some(({ hardships }) => hardships.has(PARTIAL_RETURN))
+    );
   }
 
   /** The name under which a budget knows that row, if it has only one fault. */
@@ -148,6 +154,14 @@ export class Episodes implements View {
   /** The long outages of the table need no words for their length, since all its faults last as long as they matter. */
   #noteLongOutage(): void {
     if (!this.#rounds.includes(this.context.step + 1)) this.#harden(' for long');
+  }
+
+  /** The nodes that return first may have to hold an election, which the row of the plain fault must not hide. */
+  #notePartialReturn(): void {
+    for (const { nodes, fault } of this.current?.aims.values() ?? []) {
+      const left = this.#outages.under(fault).length;
+      if (left > 0 && left < nodes.length) this.#harden(PARTIAL_RETURN);
+    }
   }
 
   #relieve(now: Moment): void {

@@ -93,7 +93,7 @@ export class Recovery {
    */
   cellOf(episodes: readonly Episode[], ending: Ending, now: Moment, hasLost: boolean): Cell {
     const last = episodes.at(-1);
-    const ended = last?.relieved ?? endOf(last);
+    const ended = recoveryFrom(last);
     if (last === undefined || ended === undefined) return cell('unknown', harms.unknown, now.line);
     const ms = now.atMs - ended.atMs;
     const lines = [ended.line, now.line];

@@ -47,6 +47,12 @@ function withoutStall({ began }: Episode, hadLoad: boolean): Cell {
   return hadLoad ? cell('unknown', harms.unknown, began.line) : cell('no load ran', harms.idle, began.line);
 }
 
+/** A full disk is over once it has room, unless the stall lasts until a restart, whose time the kit has chosen. */
+function endFor({ knownLine }: Stall, { relieved, ended, starts }: Episode): Moment | undefined {
+  const needsRestart = starts.size > 0 && ended !== undefined && ended.line < knownLine;
+  return needsRestart ? ended : (relieved ?? ended);
+}
+
 class Table {
   /** Those of this scenario. */
   #occurrences: Occurrence[] = [];
@@ -194,7 +200,7 @@ class Table {
       const last = begun.at(-1) ?? episode;
       const fault = {
         began: episode.began,
-        ended: last.relieved ?? last.ended,
+        ended: endFor(stall, last),
         isLasting: last.isLasting === true,
         wasHopeless: this.#hopeless.has(last),
         isMixed: this.#episodes.isMixed,
