@@ -54,9 +54,9 @@ export function subjectOf(title: string): { readonly role: Role; readonly fault:
   return role && fault && { role, fault };
 }
 
-/** Whether a row says that its fault was ended before the store had answered it. */
+/** Whether a row says that the kit has ended its fault early, or has added something to it. The timers then tell nothing. */
 export function isBrief(title: string): boolean {
-  return title.includes(' briefly');
+  return / briefly|, and /.test(title);
 }
 
 function hasRole({ nodes, leaders }: Outage, role: Role, size: number): boolean {
@@ -108,12 +108,22 @@ function windowOf(outage: Outage, title: string): Truth {
 
 const countsFromEnd = ({ text }: Cost): boolean => text.includes('after the fault ended');
 
-/** A row need not cover the stall of an idle store, which no client has met. */
-function stallOf({ stalls, beganMs, endedMs, isLoaded }: Outage, cost: Cost): Truth {
+/** A row need not cover the stall of an idle store, which no client has met, nor one that began after its recovery. */
+function stallOf({ stalls, beganMs, endedMs, normalMs, isLoaded }: Outage, cost: Cost): Truth {
   const sinceMs = countsFromEnd(cost) ? (endedMs ?? Number.POSITIVE_INFINITY) : beganMs;
-  const own = longest(stalls.map(({ fromMs, toMs }) => toMs - Math.max(fromMs, sinceMs)));
+  const lengthSince = ({ fromMs, toMs }: Outage['stalls'][number]): number => toMs - Math.max(fromMs, sinceMs);
+  const own = longest(stalls.filter(({ fromMs }) => fromMs <= (normalMs ?? fromMs)).map(lengthSince));
   const whole = longest(stalls.map(({ fromMs, toMs }) => toMs - fromMs));
-  return { least: isLoaded ? own : 0, most: countsFromEnd(cost) ? own : whole };
+  return { least: isLoaded ? own : 0, most: countsFromEnd(cost) ? longest(stalls.map(lengthSince)) : whole };
+}
+
+/**
+ * In a row for several faults, the kit decides for how long too few nodes run, and one stall may reach over several
+ * outages. So only the time after the last fault is certainly the store's.
+ */
+function mixedStallOf({ stalls, endedMs, isLoaded }: Outage): Truth {
+  const stall = stalls.find(({ fromMs, toMs }) => endedMs !== undefined && fromMs <= endedMs && endedMs < toMs);
+  return { least: stall && isLoaded ? stall.toMs - (endedMs ?? 0) : 0, most: Number.POSITIVE_INFINITY };
 }
 
 /** A store that was not back to normal when the next fault came, or the scenario ended, may have needed any time. */
@@ -136,7 +146,7 @@ const measures: readonly Measure[] = [
   {
     column: /stalled/,
     unit: 'ms',
-    truthOf: (outage, _, cost) => stallOf(outage, cost),
+    truthOf: (outage, title, cost) => (subjectOf(title) ? stallOf(outage, cost) : mixedStallOf(outage)),
     worstOf: ({ stalledMs }, cost) => (countsFromEnd(cost) ? 0 : stalledMs),
   },
   { column: /normal/, unit: 'ms', truthOf: recoveryOf },
