@@ -75,8 +75,9 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1' && isWhole)('a backup
       'that saves another database',
       { run: `pg_dump template1 >${NAME}` },
       'a backup is taken',
-      /; everything: no backup/,
+      /name that under database/,
     ],
+    ['that saves nothing', { run: `pg_dump --wrong | cat >${NAME}` }, 'a backup is taken', /; everything: no backup/],
     ['whose restore is wrong', { run: SOUND, restore: 'psql -c "SELECT 1"' }, 'a backup is taken', /cannot be checked/],
     ['in the container of the database', { service: 'db', run: SOUND }, 'backup job is killed', /^conforms/],
     [

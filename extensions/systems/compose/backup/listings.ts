@@ -10,7 +10,7 @@ import type { ComparedSnapshot } from '../../backups/driver.ts';
 import { hasRealTime } from '../../backups/job/clock.ts';
 import { type Restored, Restores } from '../../backups/job/restores.ts';
 import type { Comparison } from '../../backups/job/sources/source.ts';
-import { FOR_A_REMOTE, remoteProgramOf } from '../file/destinations.ts';
+import { databaseOf, FOR_A_REMOTE, remoteProgramOf } from '../file/destinations.ts';
 import { viewOf } from '../file/view.ts';
 import { lastWordsOf } from './commands.ts';
 import { type Parts, storedIn, writtenSince } from './parts.ts';
@@ -18,6 +18,8 @@ import { SAMPLE_BYTES } from './sample.ts';
 import { type Contents, contentsOf } from './volumes.ts';
 
 const MOST_SNAPSHOTS = 200;
+/** Nothing, compressed. The dump of any database is larger. */
+const EMPTY_BYTES = 64;
 /** How programs say that a pattern or a folder has no files. */
 const NOTHING_THERE = /exit code 1$|No such file or directory/;
 
@@ -126,10 +128,24 @@ export class Listings {
         `after the first run, list prints nothing, although the job has stored ${basename(example)}`,
       );
     }
-    if (sumOf([...written.values()].map(({ bytes }) => bytes)) > SAMPLE_BYTES / 2 && !layout.isOffline)
+    const bytes = sumOf([...written.values()].map((file) => file.bytes));
+    if (bytes > EMPTY_BYTES && !this.hasJobRead && this.#maySaveAnother())
+      throw commands.mistake(
+        "the first backup has none of the test's data, so the job seems to save another database; name that under database in x-tabletproof",
+      );
+    if (bytes > SAMPLE_BYTES / 2 && !layout.isOffline)
       throw commands.mistake(`after the first run, the restore of "${first.id}" fails: ${first.problem}`);
     if (first.problem?.startsWith('restore ') && (layout.isOffline || /exit code 12[67]/.test(first.problem)))
       throw commands.mistake(`after the first run and with SNAPSHOT="${first.id}", ${first.problem}`);
+  }
+
+  /** Whether neither the block nor the job names the database to which the kit writes. */
+  #maySaveAnother(): boolean {
+    const { cluster, backup, isOffline } = this.parts.layout;
+    const { database } = cluster.login;
+    if (isOffline || cluster.protocol.recognition.databaseFrom === undefined || cluster.block.database) return false;
+    const job = viewOf(cluster.project, backup.service);
+    return database === undefined || databaseOf(job) !== database;
   }
 
   async #restore(id: string): Promise<Restored> {

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import type { Guesses } from '../../clients/recognition.ts';
-import { bucketServicesOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
+import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
 import { type BackupSite, restoringFor, withPgBackRest } from './restoreProposal.ts';
@@ -31,6 +31,8 @@ const publishedImages: readonly (readonly [image: RegExp, run: string, ending: s
 export interface BackupProposal {
   /** The keys under `backup`; absent if none can be proposed. */
   readonly guesses?: Guesses;
+  /** The database that the backup saves, if the kit would write to another. */
+  readonly database?: string;
   /** The services that those need. */
   readonly services: readonly string[];
   readonly remarks: readonly string[];
@@ -188,8 +190,12 @@ export function backupProposalFor(project: Project, { protocol, nodes }: SeenSto
   const own = node && !second && !job ? inNode(node) : undefined;
   if (own !== undefined) return { guesses: own, services: [], remarks };
   if (node === undefined || job === undefined || obstacle !== undefined) return { services: [], remarks };
+  const database = databaseOf(job);
+  const sources = protocol?.recognition.databaseFrom;
+  const isOther = database !== undefined && sources !== undefined && database !== node.setting(sources)?.value;
   return {
     guesses: guessesFor({ project, job, node, protocol }),
+    ...(isOther && { database }),
     services: [job.name, ...bucketServicesOf(project, job)],
     remarks,
   };

@@ -1,6 +1,6 @@
 /**
  * Finds where a backup service sends its backups beside its volumes: to a bucket in the same file, to a bucket outside
- * that the kit's own can replace, or to a remote that cannot be imitated.
+ * that the kit's own can replace, or to a remote that cannot be imitated. It also finds which database the service saves.
  */
 
 import { s3 } from '../../clients/s3.ts';
@@ -76,4 +76,12 @@ export function remoteOf(project: Project, job: View): string | undefined {
 /** A program for remotes that the scripts of a service call, though perhaps not with its settings. */
 export function remoteProgramOf(job: View, command: string): string | undefined {
   return [command, ...job.texts].map((text) => REMOTE_PROGRAM.exec(text)?.[1]).find(Boolean);
+}
+
+/** The database that the variables of a backup service name, by itself or in a URL. Of a list it is the first. */
+export function databaseOf(job: View): string | undefined {
+  const variables = variablesOf(job);
+  const [, named] = variables.find(([name]) => /^PGDATABASE$|(^|_)(DB|DATABASE)(_?NAME)?$/.test(name)) ?? [];
+  const ofUrls = variables.map(([, value]) => /^(?:postgres|mysql|mongodb)\w*:\/\/[^/]+\/([\w-]+)/.exec(value)?.[1]);
+  return /^[\w-]+(?=$|[, ])/.exec(named ?? '')?.[0] ?? ofUrls.find(Boolean);
 }

@@ -256,9 +256,10 @@ export function proposalFor(project: Project, allProfiles = project): Proposal {
   const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
   const voters = others.filter((each) => protocol?.recognition.isVoter?.(each));
   const apart = further.filter((each) => !each.nodes.some((node) => voters.includes(node)));
+  const database: Guesses = backup.database ? { database: [backup.database, 'the backup saves this one'] } : {};
   // Without a client, the user's own commands may need any service.
   const skip = protocol ? skipGuess(project, choice, needed) : {};
-  const block = render({ ...guesses, ...skip }, backup.guesses, [
+  const block = render({ ...guesses, ...database, ...skip }, backup.guesses, [
     ...remarks,
     ...backup.remarks,
     ...apart.map(remarkOn),

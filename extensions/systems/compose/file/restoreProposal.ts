@@ -3,6 +3,7 @@
 import { shellWord } from '../../../../reports/shellWord.ts';
 import type { Protocol } from '../../clients/protocol.ts';
 import { loginFor } from './conventions.ts';
+import { databaseOf } from './destinations.ts';
 import type { Mount, Project } from './project.ts';
 import type { View } from './view.ts';
 
@@ -71,7 +72,7 @@ function urlIn({ variables }: View, scheme: RegExp): string | undefined {
 
 function loginOf({ job, node, protocol }: BackupSite) {
   const { user, password, database } = loginFor({ client: protocol?.name ?? 'commands' }, node);
-  return { user, database, password: passwordIn(job, password) };
+  return { user, database: databaseOf(job) ?? database, password: passwordIn(job, password) };
 }
 
 function intoPostgres(site: BackupSite, unpack: string, ending: string): string {

@@ -137,3 +137,10 @@ test('a backup that cannot be guessed or imitated leaves a block for the databas
   const remote = { image: 'restic/restic', environment: { RESTIC_REPOSITORY: 'sftp:nas:/b' }, ...using('db') };
   expect(textFor({ db, backup: remote })).toContain('remote in RESTIC_REPOSITORY (sftp)');
 });
+
+test('the kit is told to write to the database that the backup saves', () => {
+  const backup = withScript('mongo', 'mongodump --uri $URI --archive=/backups/a.archive', {
+    URI: 'mongodb://db/shop?w=1',
+  });
+  expect(blockFor({ db: { image: 'mongo' }, backup }).database).toBe('shop');
+});
