@@ -14,6 +14,12 @@ export const durations = {
     usualSettleMs: 30_000,
     /** A job may start a program for each of thousands of files. */
     withLargeData: (settleMs: number) => 10 * settleMs,
+    /** A run may first wait for a lock to expire, and then needs its own time. So may a restore or a listing. */
+    run: (commandMs: number) => 2 * commandMs,
+    /** A new machine lists and restores all backups before the loss, after it, and again after `setup`. */
+    newMachine: (commandMs: number, backups: number) => 4 * commandMs * (backups + 2),
+    /** Beside a running job a listing may be torn, but not for so long. The next run could repair real damage. */
+    tornListing: (intervalMs: number) => intervalMs / 4,
     /** A trial run that hangs under libfaketime is given up, and the job is checked without that library. */
     trialRun: (settleMs: number) => 2 * settleMs,
     /** Runs that name their backups by the second get seconds of their own, with a little to spare. */

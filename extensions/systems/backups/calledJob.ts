@@ -107,7 +107,7 @@ export class CalledJob implements Job {
     const step = { do: 'loseMachine' } as const;
     observed.run.record(run, { days: 0, version: this.runs.today, disturbance: step });
     this.#mark('begins', step);
-    const ms = 4 * this.store.commandMs * (this.store.repository.restorable.length + 2);
+    const ms = durations.backups.newMachine(this.store.commandMs, this.store.repository.restorable.length);
     observed.newMachine.record(run, (await run.call('loseMachine', () => this.#driver.loseMachine?.(), ms)) === true);
     this.#mark('ends', step);
     await this.store.listAtRest();
@@ -227,7 +227,7 @@ export class CalledJob implements Job {
   }
 
   async #awaitEnd(requests: Interception): Promise<void> {
-    const ms = 2 * this.store.commandMs;
+    const ms = durations.backups.run(this.store.commandMs);
     if (await this.#ends(requests, ms)) return;
     if (this.store.repository.finished === 0) throw new DriverError('backup', `did not return within ${seconds(ms)}`);
     this.#run.record({ type: 'waited', for: waits.end, since: this.runs.latest.line, ms, isLate: true });

@@ -77,7 +77,7 @@ export class RestoreSweeps {
     const result = await run.attempt(
       'restoreThrough',
       () => driver.restoreThrough?.(id, interceptor),
-      2 * run.settleMs,
+      durations.backups.run(this.store.commandMs),
     );
     if (result === undefined) throw new Stopped('a restore does not end after a fault');
     return result;

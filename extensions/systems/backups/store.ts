@@ -88,7 +88,11 @@ export class WatchedStore {
       return lasting.length === 0;
     };
     if (lasting.length > 0)
-      await this.run.waitFor(waits.soundListing, isOver, (this.driver.intervalMs ?? this.driver.settleMs) / 4);
+      await this.run.waitFor(
+        waits.soundListing,
+        isOver,
+        durations.backups.tornListing(this.driver.intervalMs ?? this.driver.settleMs),
+      );
   }
 
   async #newRefusals(): Promise<number> {

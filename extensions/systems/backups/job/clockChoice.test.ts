@@ -52,6 +52,13 @@ describe.runIf((await allowsFence()) && findLibfaketime())(
       expect(await checked(keys)).toMatch(outcome);
     });
 
+    test('finds its new files young, also in a run whose programs are watched', async () => {
+      const job = await opened(jobOf({ ...jobWith(BY_SYSTEM, olderThan('-M', 3), { keepDays: 3 }), clock: 'faked' }));
+      job.interceptPrograms?.(async () => true);
+      await job.backup?.();
+      expect(await job.list()).toMatchObject([{ restorable: true }]);
+    });
+
     test('is not accused if libfaketime would make its new files look old', async () => {
       const { without } = await opened(jobOf(jobWith(BY_SYSTEM, olderThan('-C', 3), { keepDays: 3 })));
       expect(without?.clock).toContain('does not work under libfaketime');

@@ -119,8 +119,7 @@ async function runTrial(
   needsSecondRun: (dates: Dates) => boolean,
 ): Promise<Trial | undefined> {
   const beganMs = Date.now();
-  // Under libfaketime the run needs the gate of its store, and a command can have only one gate.
-  if (clock.library === undefined) driver.interceptPrograms?.(async () => true);
+  driver.interceptPrograms?.(async () => true);
   await driver.backup?.();
   let snapshots = await driver.list();
   if (!snapshots.some(({ restorable }) => restorable)) return undefined;

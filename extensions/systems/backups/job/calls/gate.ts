@@ -37,6 +37,7 @@ export interface Resolved {
 
 /** Most calls are about these paths, whose links need not be followed since they lead to no backup. */
 const OF_THE_SYSTEM = /^\/(usr\/(lib|share)|lib|lib64|etc\/ld\.so|sys)\b(?!.*\.\.)/;
+const LISTING: CallName = 'getdents64';
 const AT_FDCWD = -100;
 const LONGEST_PATH = 4096;
 const MOST_LINKS = 40;
@@ -112,14 +113,15 @@ export class CallGate {
 
   /** @param name tells it from the other gates of the job. */
   constructor(
-    private readonly place: Pick<Workplace, 'folder' | 'processFolder'>,
+    private readonly place: Pick<Workplace, 'folder' | 'processFolder' | 'beforeListing'>,
     name: string,
     watched: Watch,
     private readonly handler: CallHandler,
   ) {
     const socket = join(place.folder('sockets'), name);
-    this.words = relayWords(socket, watched);
-    this.#names = new Map(watched.calls.map((call) => [numberOf(call), call]));
+    const calls = place.beforeListing ? [...watched.calls, LISTING] : watched.calls;
+    this.words = relayWords(socket, { ...watched, calls });
+    this.#names = new Map(calls.map((call) => [numberOf(call), call]));
     const server = createServer((relay) => this.#serve(relay)).listen(socket);
     Scope.adopt({
       close: async () => {
@@ -146,7 +148,9 @@ export class CallGate {
     notification.copy(response, 0, 0, 8);
     let answer: CallAnswer;
     try {
-      answer = name && (await this.handler(new Call(name, notification, this.place.processFolder)));
+      const call = name && new Call(name, notification, this.place.processFolder);
+      if (call?.name === LISTING) this.place.beforeListing?.(call.fileOf(0));
+      else answer = call && (await this.handler(call));
     } catch {
       // The process has ended, or its call has a wrong argument, which the kernel will tell it.
     }

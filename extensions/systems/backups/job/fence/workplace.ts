@@ -37,6 +37,8 @@ export class Workplace {
   overlayProblem: string | undefined;
   fence: Fence | undefined;
   overlay: Overlay | undefined;
+  /** Is told by whichever gate a command has that a folder is about to be listed. It must be set before that gate is made. */
+  beforeListing?: (folder: string) => void;
   readonly #shared: string;
 
   private constructor(

@@ -43,8 +43,7 @@ export class FolderStore implements JobStore {
   #interceptor: Interceptor | undefined;
   #read: string[] = [];
   #hasWritten = false;
-  /** Whether a file may have got a time from the real clock since the kit last looked. */
-  #hasNewFiles = false;
+  #runsUnderWay = 0;
   /** While the disk is full: how many bytes it holds. What the job removes then makes room again. */
   #capacity: number | undefined;
 
@@ -58,8 +57,8 @@ export class FolderStore implements JobStore {
     this.variables = { BACKUP_DIR: this.#shownPath };
     this.#power = new PowerCuts(this.#tree.path, this.#shownPath, place);
     // A clean-up lists the folder before it looks at the times of the files.
-    const calls = clock.library ? [...changingCalls.calls, 'getdents64' as const] : changingCalls.calls;
-    this.#changesGate = new CallGate(place, 'changes', { ...changingCalls, calls }, (call) => this.#beforeChange(call));
+    if (clock.library) place.beforeListing = (folder) => this.#beforeListing(folder);
+    this.#changesGate = new CallGate(place, 'changes', changingCalls, (call) => this.#beforeChange(call));
     this.#readsGate = new CallGate(place, 'opens', openingCalls, (call) => this.#beforeOpen(call));
     this.members = {
       ...this.#denials.faults,
@@ -114,7 +113,13 @@ export class FolderStore implements JobStore {
 
   async backUp(launch: Launch<unknown>): Promise<void> {
     this.#dateNewFiles();
-    await launch([...this.#power.wordsForRun(), ...this.#changesGate.words]).finally(() => this.#dateNewFiles());
+    this.#runsUnderWay += 1;
+    try {
+      await launch([...this.#power.wordsForRun(), ...this.#changesGate.words]);
+    } finally {
+      this.#runsUnderWay -= 1;
+      this.#dateNewFiles();
+    }
   }
 
   async watchReads(launch: Launch<unknown>, read: string[]): Promise<void> {
@@ -135,7 +140,10 @@ export class FolderStore implements JobStore {
 
   #dateNewFiles(): void {
     if (this.clock.library) this.#tree.dateNewFiles(this.clock.offsetMs);
-    this.#hasNewFiles = false;
+  }
+
+  #beforeListing(folder: string): void {
+    if (this.#runsUnderWay > 0 && this.#nameOf(folder) !== undefined) this.#dateNewFiles();
   }
 
   /** The path from the folder, if it lies in the folder. */
@@ -150,13 +158,10 @@ export class FolderStore implements JobStore {
   }
 
   #beforeChange(call: Call): CallAnswer | Promise<CallAnswer> {
-    if (call.name === 'getdents64' && this.#hasNewFiles && this.#nameOf(call.fileOf(0)) !== undefined)
-      this.#dateNewFiles();
     const exists = (path: string): boolean => entryAt(join(this.#tree.path, this.#nameOf(path) ?? '')) !== undefined;
     const operation = operationOf(call, exists);
     if (operation === undefined || (this.#nameOf(operation.path) ?? this.#nameOf(operation.from)) === undefined) return;
     this.onRequest();
-    this.#hasNewFiles = true;
     this.#hasWritten ||= operation.verb === 'write';
     return this.#request(operation);
   }
