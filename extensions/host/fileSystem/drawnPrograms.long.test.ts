@@ -9,11 +9,12 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { effort, testSeed } from '../../../adapters/testing/effort.ts';
-import { canMount, mountingEnv, recordingOf, sketchOf } from '../testing/recordings.ts';
+import { canMount, contentsOf, mountingEnv, recordingOf, sketchOf } from '../testing/recordings.ts';
 import { fileSystemsOf } from './explanation.ts';
 import { isMetadata } from './journal.ts';
 import { DiskModel } from './model.ts';
 import { type Image, PAGE, pagesOf, pathsIn } from './recording.ts';
+import { crashStates } from './states.ts';
 
 type Sketch = Readonly<Record<string, string>>;
 
@@ -40,10 +41,17 @@ function drawn(step: fc.Arbitrary<readonly unknown[]>, count: number): readonly 
   return programs.map(([first, name, then, sync]) => [...first, name, ...then, sync].map((words) => words.join(' ')));
 }
 
+function played(name: string, programs: readonly (readonly string[])[], ...more: readonly string[]): readonly Sketch[] {
+  const words = ['--mount', 'python3', '-S', player, name.toLowerCase(), realpathSync(tempFolder()), ...more];
+  const options = { env: mountingEnv, input: JSON.stringify(programs), maxBuffer: 2 ** 28 };
+  return JSON.parse(execFileSync('unshare', words, options).toString());
+}
+
 function afterPowerLoss(name: string, programs: readonly (readonly string[])[]): readonly Sketch[] {
-  const words = ['--mount', 'python3', '-S', player, name.toLowerCase(), realpathSync(tempFolder())];
-  const input = JSON.stringify(programs.map((lines) => [...SETUP, ...lines]));
-  return JSON.parse(execFileSync('unshare', words, { env: mountingEnv, input, encoding: 'utf8' }));
+  return played(
+    name,
+    programs.map((lines) => [...SETUP, ...lines]),
+  );
 }
 
 /** The folder with all changes before this operation, and none after it. */
@@ -98,6 +106,32 @@ describe.each(['ext4', 'XFS'])('%s', (name) => {
     );
     expect(forbidden).toEqual([]);
   });
+
+  test.runIf(canMount(name))(
+    'leaves of small appends and a long pause only states that are tried',
+    { retry: 2 },
+    () => {
+      const appending = fc.tuple(fc.constantFrom(1, 32, 1000, 3064, 5000), fc.constantFrom('x', 'y'));
+      const step = fc.oneof(
+        { weight: 3, arbitrary: appending.map(([bytes, letter]) => `append a ${bytes} ${letter}`) },
+        { weight: 1, arbitrary: fc.constantFrom('sync a', 'fdatasync a') },
+      );
+      const drawnSteps = fc.sample(fc.array(step, { minLength: 2, maxLength: 7 }), {
+        seed: testSeed,
+        numRuns: 40 * effort,
+      });
+      const programs = drawnSteps.map((steps) => ['create a', 'sync a', ...steps]);
+      const kept = played(name, programs, 'pause');
+      const untried = programs.filter((lines, nth) => {
+        const model = new DiskModel(recordingOf(...lines));
+        const last = crashStates(model).all.filter(({ after }) => after === model.recording.operations.length);
+        return !last.some((state) => contentsOf(model.imageAfter(state), 'a') === kept[nth]?.a);
+      });
+      expect(untried).toEqual([]);
+      // Findings name only ext4 for such an end.
+      expect(kept.some(({ a }) => a?.endsWith('0'))).toBe(name === 'ext4');
+    },
+  );
 
   // The kernel may spoil an attempt by committing its journal early, as XFS does every 30 s.
   test.runIf(canMount(name))('loses the names that the model says it may', { retry: 2 }, () => {

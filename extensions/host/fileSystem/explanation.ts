@@ -35,6 +35,7 @@ const ruleTexts: Record<Loss['rule'], string> = {
   'one page': 'the unsynced pages of a file reach the disk in any order',
   'torn write': 'a write of several pages may reach the disk in part',
   'old length': 'the data of a file may reach the disk before its new length',
+  zeros: 'the new length of a file may reach the disk before the bytes that were appended to its last block',
 };
 
 /** Whether a file has replaced another by a rename that survives, although data that it had before is lost. */
@@ -78,6 +79,7 @@ function writebackClause({ recording }: DiskModel, crash: Crash, lost: ReadonlyS
 export function fileSystemsOf(model: DiskModel, crash: Crash): string {
   const { rule } = crash.loss;
   if (rule === 'nothing') return 'any file system';
+  if (rule === 'zeros') return 'ext4';
   if (model.rules === 'posix') return 'strict POSIX';
   const change = passedOver(model, crash);
   if (change !== undefined) return model.journalsWithout(change, crash).join(' and ');
@@ -99,6 +101,8 @@ function unsafePart(loss: Loss, lost: readonly Operation[], last: Operation | un
   const firstName = undone ?? lost.find(isMetadata);
   if (loss.rule === 'torn write') return `, which reached the disk only up to byte ${loss.page * PAGE}`;
   if (loss.rule === 'old length') return `, which reached the disk, but the file kept its length of ${loss.size} bytes`;
+  if (loss.rule === 'zeros')
+    return `, when ${listOfPaths(writes)} had reached a length of ${loss.size} bytes, but ended with zeros in place of the new data`;
   if (loss.rule === 'one page')
     return `, when the page at byte ${loss.page * PAGE} of ${listOfPaths(writes)} had not reached the disk, but later writes had`;
   if (firstName && (undone || writes.length === 0 || loss.rule === 'all names')) {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testSeed } from '../../../adapters/testing/effort.ts';
 import { eachFormFirst } from '../../../model/util/sampling.ts';
-import { recordingOf, sketchOf } from '../testing/recordings.ts';
+import { contentsOf, recordingOf, sketchOf } from '../testing/recordings.ts';
 import { type Crash, crashStates, DiskModel, explain, type Rules } from './index.ts';
 import { pagesOf } from './recording.ts';
 
@@ -54,6 +54,17 @@ describe('what a crash may leave', () => {
     ['unless it is written again', [...old, 'write f 1 a', 'fail f', 'write f 1 a', 'sync f'], ['f=oa']],
   ])('%s', (_, lines, expected) => {
     expect(endings(lines)).toEqual(expected);
+  });
+
+  test.each<[string, string[], string[]]>([
+    ['may leave zeros', ['append f 2 b'], ['a', 'a00', 'abb']],
+    ['may leave zeros for one or for all', ['append f 1 b', 'append f 1 c'], ['a', 'a00', 'ab0', 'abc']],
+    ['that a sync has missed does so too', ['append f 1 b', 'append f 1 c', 'sync f 1'], ['ab', 'ab0', 'abc']],
+    ['that is synced does not', ['append f 2 b', 'fdatasync f'], ['abb']],
+  ])('an append into a partly filled block %s', (_, lines, expected) => {
+    const model = new DiskModel(recordingOf('create f', 'append f 1 a', 'sync f', ...lines));
+    const last = crashStates(model).all.filter(({ after }) => after === model.recording.operations.length);
+    expect(last.map((crash) => contentsOf(model.imageAfter(crash), 'f')).sort()).toEqual(expected);
   });
 
   test('only strict POSIX loses the name of a synced file, or one name of several', () => {

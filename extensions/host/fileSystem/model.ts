@@ -20,6 +20,8 @@
  * 7. A page is written whole: with one write to it, all earlier writes to it survive.
  * 8. If the journal's end is lost, so is each later write that has made a file longer or needed a new block.
  *    Writes over older data may survive, and so may the part of a write that lies within the file's old length.
+ * 9. An append into a block that is partly filled needs no new block, so ext4 commits its length without waiting for
+ *    its bytes. The file then ends with zeros, at most up to the end of that block.
  *
  * Strict POSIX replaces rule 3: a name is safe only after a sync of its folder, a file's length and attributes only
  * after a sync of the file, and any one unsafe name may be lost alone.
@@ -45,12 +47,33 @@ export type Loss =
   /** The pages of the latest write, from this one on. */
   | { readonly rule: 'torn write'; readonly operation: number; readonly page: number }
   /** The new length of a file whose latest write has overwritten its end and made it longer. */
-  | { readonly rule: 'old length'; readonly operation: number; readonly size: number };
+  | { readonly rule: 'old length'; readonly operation: number; readonly size: number }
+  | Zeros;
+
+/** The writes to a file from an operation and a page on, while the file has this length. It ends within that page. */
+export interface Zeros {
+  readonly rule: 'zeros';
+  readonly inode: number;
+  readonly from: number;
+  readonly page: number;
+  readonly size: number;
+}
 
 /** A crash after so many operations have ended. */
 export interface Crash {
   readonly after: number;
   readonly loss: Loss;
+}
+
+/** The length and the blocks of a file. */
+interface Shape {
+  size: number;
+  /** The pages that certainly have a block. */
+  readonly pages: Set<number>;
+  /** The page in which a truncation has ended the file, if it had a block. */
+  cutPage?: number | undefined;
+  /** The index of the latest operation that has changed the shape. */
+  changedBy: number;
 }
 
 /** The crashes of one recording. */
@@ -65,6 +88,8 @@ export class DiskModel {
   readonly #reshapes = new Map<number, number>();
   /** By the index of a write that begins within its file and ends beyond it: the length before it. */
   readonly #oldLengths = new Map<number, number>();
+  /** By the index of a write that appends into a block which is partly filled: what rule 9 makes of it. */
+  readonly #zeros = new Map<number, Zeros>();
   readonly #commits = new Map<Journal, ReadonlyMap<number, number>>();
 
   constructor(
@@ -81,9 +106,22 @@ export class DiskModel {
     return journals.filter((journal) => (this.#commits.get(journal)?.get(index) ?? after) >= after);
   }
 
-  /** The length of a file before a write that has overwritten its end and made it longer; undefined for any other. */
-  lengthBefore(index: number): number | undefined {
-    return this.#oldLengths.get(index);
+  /** The loss of a write's bytes without that of its length; undefined unless rule 9 allows it. */
+  zerosFor(index: number): Zeros | undefined {
+    return this.#zeros.get(index);
+  }
+
+  /** The ways in which a write can reach the disk in part, as long as it is the latest of its file. */
+  tearsOf(operation: number): readonly Loss[] {
+    const write = this.recording.operations[operation];
+    if (write?.kind !== 'write') return [];
+    const laterPages = pagesOf(write).slice(1).toReversed();
+    const tears: Loss[] = laterPages.map((page) => ({ rule: 'torn write', operation, page }));
+    const size = this.#oldLengths.get(operation);
+    // At the border of a page, that is a torn write.
+    if (size !== undefined && size % PAGE !== 0) tears.push({ rule: 'old length', operation, size });
+    const zeros = this.zerosFor(operation);
+    return zeros ? [...tears, zeros] : tears;
   }
 
   /** Whether a sync that has failed has dropped any data. That of a folder has none to drop. */
@@ -120,6 +158,8 @@ export class DiskModel {
         return index !== loss.operation || page < loss.page;
       case 'old length':
         return index !== loss.operation || (page + 1) * PAGE <= loss.size;
+      case 'zeros':
+        return !isWrite || operation.inode !== loss.inode || index < loss.from || page < loss.page;
     }
   }
 
@@ -145,6 +185,9 @@ export class DiskModel {
         draft.write(operation, (page) => index <= (lastSurvivors.get(`${operation.inode} ${page}`) ?? -1));
       else if (this.survives(index, 0, crash)) draft.change(operation);
     }
+    const { loss } = crash;
+    if (loss.rule === 'zeros')
+      draft.change({ kind: 'resize', inode: loss.inode, size: loss.size, endedMs: done[loss.from]?.endedMs ?? 0 });
     return draft.image;
   }
 
@@ -202,21 +245,25 @@ export class DiskModel {
     }
   }
 
-  /** What rule 8 needs to know. */
+  /** What rules 8 and 9 need to know. */
   #followShapes(): void {
     const { before, operations } = this.recording;
-    const shapes = new Map<number, { size: number; pages: Set<number>; changedBy: number }>();
+    const shapes = new Map<number, Shape>();
     for (const [index, operation] of operations.entries()) {
       if (operation.kind !== 'write' && operation.kind !== 'resize') continue;
       const old = before.get(operation.inode);
-      const shape = shapes.get(operation.inode) ?? {
+      const shape: Shape = shapes.get(operation.inode) ?? {
         size: old?.size ?? 0,
         pages: new Set(old?.pages.keys()),
         changedBy: -1,
       };
       shapes.set(operation.inode, shape);
       if (operation.kind === 'resize') {
-        if (operation.size < shape.size) shape.pages.clear();
+        if (operation.size < shape.size) {
+          const last = Math.floor(operation.size / PAGE);
+          shape.cutPage = shape.pages.has(last) || shape.cutPage === last ? last : undefined;
+          shape.pages.clear();
+        }
         shape.size = operation.size;
         shape.changedBy = index;
         continue;
@@ -224,6 +271,12 @@ export class DiskModel {
       const end = operation.offset + operation.data.length;
       const pages = pagesOf(operation);
       if (operation.offset < shape.size && shape.size < end) this.#oldLengths.set(index, shape.size);
+      const last = Math.floor(shape.size / PAGE);
+      const isPartlyFilled = shape.size % PAGE !== 0 && (shape.pages.has(last) || shape.cutPage === last);
+      if (isPartlyFilled && end > shape.size && pages.includes(last)) {
+        const size = Math.min(end, (last + 1) * PAGE);
+        this.#zeros.set(index, { rule: 'zeros', inode: operation.inode, from: index, page: last, size });
+      }
       if (end > shape.size || pages.some((page) => !shape.pages.has(page))) shape.changedBy = index;
       shape.size = Math.max(shape.size, end);
       for (const page of pages) shape.pages.add(page);

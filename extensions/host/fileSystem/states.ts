@@ -9,7 +9,7 @@
 
 import { countBelow, formOfText } from '../../../model/util/sampling.ts';
 import { isMetadata } from './journal.ts';
-import type { Crash, DiskModel, Loss } from './model.ts';
+import type { Crash, DiskModel, Loss, Zeros } from './model.ts';
 import { type Operation, PAGE, pagesOf } from './recording.ts';
 
 /** A state, by the last crash that leaves it. By then the program has acknowledged the most. */
@@ -45,6 +45,21 @@ interface DirtyFile {
   earlierPage: number | undefined;
 }
 
+/** The unsafe appends to a file of which ext4 may keep the length alone, with the tags of what is then lost. */
+interface Appends {
+  readonly loss: Zeros;
+  readonly tags: bigint;
+}
+
+/** A length is no page, so it has tags of its own. */
+function tagOfLength(index: number, size: number): bigint {
+  return tagOf(index, -1 - (size % PAGE));
+}
+
+function tagsFrom(firstPage: number, index: number, write: Operation & { kind: 'write' }): bigint {
+  return pagesOf(write).reduce((tags, page) => (page < firstPage ? tags : tags ^ tagOf(index, page)), 0n);
+}
+
 /** A loss with the tags of what it takes, and the file to which it applies. */
 interface Option {
   readonly loss: Loss;
@@ -63,6 +78,7 @@ class UnsafeChanges {
   #withJournal = 0n;
   #hasFailedSync = false;
   readonly #files = new Map<number, DirtyFile>();
+  readonly #appends = new Map<number, Appends>();
   #latestFiles: readonly number[] = [];
   #metadata: number[] = [];
   readonly #writes = new Set<number>();
@@ -90,6 +106,7 @@ class UnsafeChanges {
     if (from !== undefined) yield { loss: { rule: 'all names', from }, tags: this.#withJournal };
     for (const { inode, tags, latest } of this.#dirtyFiles(this.#latestFiles))
       yield { loss: { rule: 'one file', inode }, tags, path: latest.path };
+    yield* this.#zeros();
     yield* this.#tornWrites();
     yield* this.#lostPages();
     if (this.model.rules === 'posix') yield* this.#lostNames();
@@ -99,15 +116,26 @@ class UnsafeChanges {
     const operation = this.#after - 1;
     const write = this.model.recording.operations[operation];
     if (write?.kind !== 'write') return;
-    let tags = 0n;
-    for (const page of pagesOf(write).slice(1).toReversed()) {
-      tags ^= tagOf(operation, page);
-      yield { loss: { rule: 'torn write', operation, page }, tags, path: write.path };
+    const { path } = write;
+    // The tears come from the last page to the first.
+    let tornTags = 0n;
+    for (const loss of this.model.tearsOf(operation)) {
+      if (loss.rule === 'torn write') {
+        tornTags ^= tagOf(operation, loss.page);
+        yield { loss, tags: tornTags, path };
+      } else if (loss.rule === 'old length') {
+        yield { loss, tags: tagOfLength(operation, loss.size), path };
+      } else if (loss.rule === 'zeros') {
+        yield { loss, tags: tagsFrom(loss.page, operation, write) ^ tagOfLength(operation, loss.size), path };
+      }
     }
-    const size = this.model.lengthBefore(operation);
-    // At the border of a page, that is a torn write. No page has the tag of this loss.
-    if (size !== undefined && size % PAGE !== 0)
-      yield { loss: { rule: 'old length', operation, size }, tags: tagOf(operation, -1), path: write.path };
+  }
+
+  *#zeros(): Generator<Option> {
+    for (const { inode, latest } of this.#dirtyFiles(this.#latestFiles)) {
+      const { loss, tags = 0n } = this.#appends.get(inode) ?? {};
+      if (loss) yield { loss, tags: tags ^ tagOfLength(loss.from, loss.size), path: latest.path };
+    }
   }
 
   /** Before a file's sync ends, and at the end of the run, any page may be lost. After a write, the pages that it has overtaken. */
@@ -149,8 +177,34 @@ class UnsafeChanges {
     if (change.kind === 'write') this.#noteLatest(change);
     if (change.kind === 'write') this.#writes.add(index);
     else this.#metadata.push(index);
+    this.#followAppends(index);
     this.done ^= this.#toggle(index);
     this.#withJournal ^= this.#tagsLostWithJournal(index);
+  }
+
+  /** Takes the next unsafe change of a file. ext4 writes the data of a file before it lets the file replace another. */
+  #followAppends(index: number): void {
+    const change = this.model.recording.operations[index];
+    if (change?.kind === 'resize' || (change?.kind === 'names' && change.replaces)) this.#appends.delete(change.inode);
+    if (change?.kind !== 'write') return;
+    const own = this.model.zerosFor(index);
+    const { loss = own, tags = 0n } = this.#appends.get(change.inode) ?? {};
+    if (loss === undefined) return;
+    const size = own?.page === loss.page ? own.size : loss.size;
+    this.#appends.set(change.inode, { loss: { ...loss, size }, tags: tags ^ tagsFrom(loss.page, index, change) });
+  }
+
+  /** A sync may have missed the appends that came during it. */
+  #forgetSafeAppends(sync: number): void {
+    const { operations } = this.model.recording;
+    const writes = (this.#covered.get(sync) ?? []).filter((index) => operations[index]?.kind === 'write');
+    for (const [inode, { loss }] of [...this.#appends]) {
+      const lastSafe = writes.findLast((index) => operations[index]?.inode === inode) ?? -1;
+      if (lastSafe < loss.from) continue;
+      this.#appends.delete(inode);
+      for (let index = lastSafe + 1; index < sync; index += 1)
+        if (operations[index]?.inode === inode) this.#followAppends(index);
+    }
   }
 
   #noteLatest(write: Operation & { kind: 'write' }): void {
@@ -170,6 +224,7 @@ class UnsafeChanges {
       this.#toggle(covered);
       this.#writes.delete(covered);
     }
+    this.#forgetSafeAppends(index);
     this.#metadata = this.#metadata.filter((change) => this.model.safeAfter(change) > index);
     this.#withJournal = 0n;
     if (this.#metadata.length === 0) return;

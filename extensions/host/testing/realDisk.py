@@ -1,9 +1,12 @@
 """Runs programs of file operations on a real file system, and cuts the power after each.
 
-usage, as root: unshare --mount python3 realDisk.py ext4|xfs EMPTY-FOLDER
+usage, as root: unshare --mount python3 realDisk.py ext4|xfs EMPTY-FOLDER [pause]
 
 It reads a JSON list of programs, each a list of the lines of `recordingOf` in recordings.ts. The line `back FILE PAGE`
 writes one page back, as the kernel may at any time. It prints a JSON list of what each program has left, as `sketchOf` does.
+
+With `pause`, the power is cut only once, after all programs and a pause that outlasts the timer of ext4's journal.
+Each file is then given with all its bytes.
 """
 import ctypes
 import fcntl
@@ -12,12 +15,13 @@ import os
 import struct
 import subprocess
 import sys
+import time
 
 PAGE = 4096
 SHUTDOWN, WITHOUT_A_FLUSH = 0x8004587D, 2
 WRITE_AND_WAIT = 7
 libc = ctypes.CDLL(None)
-kind, home = sys.argv[1:]
+kind, home, *pauses = sys.argv[1:]
 
 
 def shell(script):
@@ -28,6 +32,8 @@ def on_file(verb, file, first='0', letters=''):
     if verb == 'write':
         for nth, letter in enumerate(letters):
             os.pwrite(file, letter.encode() * PAGE, (int(first) + nth) * PAGE)
+    elif verb == 'append':
+        os.pwrite(file, letters.encode() * int(first), os.fstat(file).st_size)
     elif verb == 'truncate':
         os.ftruncate(file, int(first) * PAGE)
     elif verb == 'back':
@@ -39,7 +45,7 @@ def on_file(verb, file, first='0', letters=''):
 
 
 def play(lines):
-    """Files stay open, since closing one may write it back."""
+    """Gives the open files, the folder first. They stay open, since closing one may write it back."""
     files = {'.': os.open('.', os.O_RDONLY)}
     opened = [files['.']]
     for verb, *words in map(str.split, lines):
@@ -62,27 +68,38 @@ def play(lines):
             del files[name]
         else:
             on_file(verb, files[name], *words[1:])
-    fcntl.ioctl(files['.'], SHUTDOWN, struct.pack('I', WITHOUT_A_FLUSH))
+    return opened
+
+
+def cut_power(opened):
+    fcntl.ioctl(opened[0], SHUTDOWN, struct.pack('I', WITHOUT_A_FLUSH))
     for file in opened:
         os.close(file)
+    os.chdir(home)
+    shell(f'umount disk; {mount}')
 
 
 def sketch(folder):
     paths = [os.path.join(parent, name) for parent, _, names in os.walk(folder) for name in names]
-    return {os.path.relpath(path, folder): open(path).read()[::PAGE].replace('\0', '0') for path in paths}
+    return {os.path.relpath(path, folder): open(path).read()[::1 if pauses else PAGE].replace('\0', '0') for path in paths}
 
 
-# The timer of ext4's journal is put off, so that only the program commits it.
-mount = f'mount -o loop{",commit=300" if kind == "ext4" else ""} images/disk disk'
+# Without a pause, the timer of ext4's journal is put off, so that only the program commits it.
+timer = f',commit={1 if pauses else 300}' if kind == 'ext4' else ''
+mount = f'mount -o loop{timer} images/disk disk'
 shell(f'''mkdir images disk; mount -t tmpfs images images; truncate -s 320M images/disk
           mkfs.{kind} -q {"-b 4096" if kind == "ext4" else ""} images/disk; {mount}''')
-kept = []
-for nth, lines in enumerate(json.load(sys.stdin)):
-    folder = f'{home}/disk/{nth}'
+programs = json.load(sys.stdin)
+folders = [f'{home}/disk/{nth}' for nth in range(len(programs))]
+still_open = []
+for folder, lines in zip(folders, programs):
     os.mkdir(folder)
     os.chdir(folder)
-    play(['sync', *lines])
-    os.chdir(home)
-    shell(f'umount disk; {mount}')
-    kept.append(sketch(folder))
-json.dump(kept, sys.stdout)
+    if pauses:
+        still_open += play(lines)
+    else:
+        cut_power(play(['sync', *lines]))
+if pauses:
+    time.sleep(2.5)
+    cut_power(still_open)
+json.dump([sketch(folder) for folder in folders], sys.stdout)

@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { Folder, interpret, readCalls, straceWords, type TraceOptions } from '../fileSystem/index.ts';
+import { pageIn } from '../fileSystem/pages.ts';
 import { type Change, emptyInode, type Image, PAGE, pathsIn, type Recording, ROOT } from '../fileSystem/recording.ts';
 
 /** The variables with which the tools of file systems are found. */
@@ -53,14 +54,24 @@ export function sketchOf(image: Image): Readonly<Record<string, string>> {
   return Object.fromEntries(files.sort(([one], [other]) => one.localeCompare(other)));
 }
 
+/** All bytes of a file in an image, with `0` for a zero; undefined if there is no such file. */
+export function contentsOf(image: Image, path: string): string | undefined {
+  const file = image.get(pathsIn(image).get(path) ?? -1);
+  if (file === undefined) return undefined;
+  const pages = Array.from({ length: Math.ceil(file.size / PAGE) }, (_, page) => pageIn(file.pages, page));
+  return Buffer.concat(pages).toString('latin1', 0, file.size).replaceAll('\0', '0');
+}
+
 /**
  * A recording from lines such as `create a`, `mkdir d`, `write a 0 xy` (two pages from page 0), `rename a d/b`,
+ * `append a 100 x` (100 bytes, in a file that gets nothing but appends),
  * `remove a`, `truncate a 1`, `sync a`, `fdatasync a`, `sync .`, `sync`, and `fail a` for a sync that fails.
  * `sync a 2` is a sync that began two operations earlier. Lines that do not apply are left out.
  */
 export function recordingOf(...lines: readonly string[]): Recording {
   const before = new Map([[ROOT, emptyInode('folder', 0o700, 0)]]);
   const names = new Map([['.', ROOT]]);
+  const lengths = new Map<number, number>();
   const entryOf = (path: string) => ({ folder: names.get(dirname(path)) ?? ROOT, name: basename(path) });
   const changeOf = ([verb, name = '', first = '', letters = '']: readonly string[]): Change | undefined => {
     const inode = names.get(name);
@@ -77,6 +88,11 @@ export function recordingOf(...lines: readonly string[]): Recording {
     if (verb === 'fdatasync') return { kind: 'sync', inode, isDataOnly: true };
     if (verb === 'fail') return { kind: 'failure', error: 'EIO', inode };
     if (verb === 'truncate') return { kind: 'resize', inode, size: PAGE * Number(first) };
+    if (verb === 'append') {
+      const offset = lengths.get(inode) ?? 0;
+      lengths.set(inode, offset + Number(first));
+      return { kind: 'write', inode, offset, data: Buffer.from(letters.repeat(Number(first))) };
+    }
     if (verb === 'write') {
       const data = Buffer.from([...letters].map((letter) => letter.repeat(PAGE)).join(''));
       return { kind: 'write', inode, offset: PAGE * Number(first), data };

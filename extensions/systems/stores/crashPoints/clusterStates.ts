@@ -53,6 +53,7 @@ const SORTS = [
   'no leader',
   'all data',
   'torn write',
+  'zeros',
   'old length',
   'all names',
   'one file',

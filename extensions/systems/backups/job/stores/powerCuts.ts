@@ -29,6 +29,7 @@ const harshestFirst: readonly Loss['rule'][] = [
   'all names',
   'one page',
   'torn write',
+  'zeros',
   'old length',
   'one name',
   'nothing',
