@@ -72,7 +72,7 @@ export class Budget {
     return Math.min(endMs, Math.max(this.#usualEndMs, this.#countedAtMs + this.#reservedMs));
   }
 
-  /** Until when a case may begin that runs only if there is time. */
+  /** Until when a case may begin that is not counted, and runs only if there is time. */
   get extraEndMs(): EndMs {
     return Math.min(this.searchEndMs, this.#usualEndMs - this.#reservedMs);
   }

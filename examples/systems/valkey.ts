@@ -1,5 +1,5 @@
 // Valkey: one primary and its replicas, without failover.
-// Needs valkey-server on the PATH, and: npm install --save-dev ioredis
+// Needs valkey-server and valkey-check-aof on the PATH, and: npm install --save-dev ioredis
 import { randomUUID } from 'node:crypto';
 import { Processes, ports, type Replicated, redisClient } from 'tabletproof/systems';
 
@@ -17,6 +17,9 @@ export default async function open(size = 3, moreSettings = (_node: string): str
       '--min-replicas-to-write 1 --repl-diskless-sync-delay 0',
       ...(node === 'a' ? [] : [`--replicaof 127.0.0.1 ${port.a}`]),
     ];
+    // Without this repair, a transaction that a power loss has torn costs all writes after the restart.
+    const repair = 'for log in appendonlydir/*.incr.aof; do yes | valkey-check-aof --fix $log; done; true';
+    await processes.run('sh', ['-c', repair], { node });
     processes.start(node, 'valkey-server', [...settings, ...moreSettings(node)].join(' ').split(' '));
   }
 
@@ -43,6 +46,7 @@ export default async function open(size = 3, moreSettings = (_node: string): str
     monotonicReads: true,
     notPromised: {
       'CL-1': 'a replica that restarts from its append-only file needs a full resync',
+      'DK-2': 'after a failed sync of its folder, the manifest names files that the server has deleted',
       'DK-3': 'an append-only file with a gap must be repaired with valkey-check-aof',
     },
     settleMs: 20_000,

@@ -162,6 +162,62 @@ export const durations = {
     guardPausesMs: [0, 1000, 3000],
   },
 
+  /** The search of a store's crash states and failed calls. How much it tries is counted, and not timed. */
+  crashPoints: {
+    /** A default run leaves out a search whose states would take longer than this, and says so. */
+    longestSearchMs: 180_000,
+    /** Some servers sync each of their files when they start. Slowed syncs may add this much to such a start. */
+    slowStartMs: 3000,
+    /** Reading a large recording may take this long. */
+    longestCallMs: 300_000,
+    /** How often the kit looks whether a server has ended, a call has failed or a load is done. */
+    pollMs: 40,
+    /** A client rests this long after a write that was refused. */
+    retryMs: 20,
+    /** A client that outlasts a budget rests this long between its writes, which no store takes for being idle. */
+    steadyRestMs: 20,
+    /** A follower that has caught up is recorded for this long, in which it may sync or rename its copy. */
+    afterCatchUpMs: 300,
+    /** A store that starts under strace, on any folders, must serve within this time. */
+    startMs: (settleMs: number) => 2 * settleMs,
+    /** How long each sync is held up. A long wait shows an early acknowledgement, and a short one lets a long load end. */
+    syncDelaysMs: { long: 60, ofCatchUp: 20, usual: 5, ofSnapshot: 2, short: 1 },
+    /** Without their leader, followers have nobody to wait for but each other. */
+    withoutLeaderMs: (settleMs: number) => settleMs / 2,
+    /** How long a follower is recorded while it catches up. One that need not do so is hardly awaited. */
+    catchUpMs: (settleMs: number, isPromised: boolean) => settleMs / (isPromised ? 2 : 10),
+    /** Some stores notice that a node is behind only at the next write, which comes after this part of the wait. */
+    nudgeMs: (patienceMs: number) => patienceMs / 4,
+    /** How long the kit waits for the writes of earlier steps, and for the name of the leader. */
+    questionMs: (settleMs: number) => settleMs / 4,
+    /** A try that began at this time of a wait is left behind then, since its server may be gone. */
+    abandonTryMs: (triedMs: number, settleMs: number) => 2 * triedMs + settleMs / 10,
+    /** A store is started hundreds of times, so the first looks whether it serves come quickly. */
+    startPollMs: (spentMs: number) => Math.min(200, 2 + spentMs / 20),
+    /** An operator restores the quorum only if the nodes have not done so within this time. */
+    unaidedMs: (settleMs: number) => settleMs / 3,
+    /** Before this time, given that of a usual start, a client's refusal may only mean that the store is not up. */
+    refusalMs: (startMs: number) => 1.5 * startMs,
+    /** The refusal is awaited at least this long. */
+    refusalDeadlineMs: (startMs: number) => 2 * startMs,
+    /** A load ends early if no write is acknowledged for this long. */
+    stallMs: (settleMs: number) => settleMs / 2,
+    /** A load ends after this time, even if a store that acknowledges by a slow timer has not taken all of it. */
+    loadDeadlineMs: (settleMs: number) => 4 * settleMs,
+    /** The writes that are under way when a load ends get this long. */
+    lastAnswersMs: (settleMs: number) => settleMs / 20,
+    /** A store may answer before all its nodes have joined, so a write is lost only if reads lack it for this long. */
+    lagMs: (settleMs: number) => settleMs / 4,
+    /** The first try of a state gets at least this long. What fails by then is tried again with all of `settleMs`. */
+    firstTryMs: (settleMs: number) => settleMs / 5,
+    /** After a failed call, the next write is sent if one has no answer for this long, given the usual time of a write. */
+    nextWriteMs: (writeMs: number) => 3 * writeMs + 50,
+    /** After a failed call, a store that acknowledges nothing is watched this long, given the time of its start. */
+    silenceMs: (startMs: number) => 2 * startMs + 1000,
+    /** strace holds up the syncs and timers of a store, so the `lostMs` of its budget is stretched to this. */
+    stretchedMs: (lostMs: number) => 1.25 * lostMs + 500,
+  },
+
   /** Processes, disks and recordings on this machine. */
   host: {
     /** The clock by which the kernel dates files is coarser than that of `Date.now`. */

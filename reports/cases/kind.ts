@@ -109,7 +109,7 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly onRequest?: CaseTarget<Case, Run, F>['goals'];
   /** The default of `--shrink`. */
   readonly usualShrink?: number;
-  /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. Its usual time limit then drops only extra cases. */
+  /** Whether a search is brief, as the engine's option says, unless the user gives `--runs` or `--shrink`. Its usual time limit then drops no case that is counted. */
   readonly isUsuallyBrief?: boolean;
   /** The time limit where the user gives neither `--time` nor `--runs`. */
   readonly usualTimeMs?: number;

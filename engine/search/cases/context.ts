@@ -25,7 +25,7 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly shrinkExecutions: number;
   /** For the whole search, shrinking included. */
   readonly timeLimitMs?: number | undefined;
-  /** The limit is a default. It then drops only extra cases, so that a slow machine takes longer and gives the same verdict. */
+  /** The limit is a default. It then drops no fixed case and none of `runs`, so that a slow machine takes longer and gives the same verdict. */
   readonly isTimeUsual?: boolean | undefined;
   /** A further time limit, which begins at the first violation. It drops no fixed case that is required. */
   readonly afterViolationMs?: number | undefined;

@@ -348,7 +348,7 @@ describe('where each run takes ten seconds', () => {
     expect(result.goals.at(-1)?.obstacle).toBe(EXTRA_NOT_RUN);
   });
 
-  test('the usual time limit drops only extra cases, and leaves time to shrink what the others find', async () => {
+  test('the usual time limit drops no case, and leaves time to shrink what the others find', async () => {
     const target = failingIf((numbers) => numbers.includes(99));
     const goal = (number: number, more = {}) => ({
       situation: 'zero was stored',
@@ -358,10 +358,10 @@ describe('where each run takes ten seconds', () => {
     });
     const limits = { timeLimitMs: 100_000, isTimeUsual: true, runs: 0 };
     const first = Array.from({ length: 20 }, (_, nth) => goal(nth));
-    const extra = goal(50, { isOptional: true, isExtra: true });
+    const extra = goal(30, { isOptional: true, isExtra: true });
     const kept = await searched({ ...slow(sound).target, goals: [...first, extra] }, { ...limits, runs: 3 });
     expect(kept).toMatchObject({ verdict: 'conforms', runs: 3 });
-    expect(kept.goals.at(-1)?.obstacle).toBe(EXTRA_NOT_RUN);
+    expect(kept.goals.filter(({ obstacle }) => obstacle !== undefined)).toEqual([]);
     vi.restoreAllMocks();
     const { findings } = await searched({ ...slow(target).target, goals: [...first, goal(99)] }, limits);
     expect(findings[0]?.shrinkExecutions).toBeGreaterThan(1);

@@ -63,7 +63,7 @@ export interface Goal<Case> {
   readonly proof?: readonly string[];
   /** Its cases must run, but only once, and need not show the situation. */
   readonly isOptional?: boolean;
-  /** It is optional, and runs only if there is time. The report lists it as not tried otherwise, and the verdict does not wait for it. */
+  /** It is optional, and runs only if the user's time limit allows. The report lists it as not tried otherwise, and the verdict does not wait for it. */
   readonly isExtra?: boolean;
   /**
    * Its first case measures something that the user waits for. Such cases run before all others, the lowest rank first,

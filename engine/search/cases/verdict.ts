@@ -1,8 +1,8 @@
 /*
  * The one rule by which a promise counts as kept, for every target that has its own kind of case.
  *
- * - The required part of a run is its goals, apart from the extra ones. It is counted in cases: only a time limit of
- *   the user ends it early, and the verdict is then unknown.
+ * - The required part of a run is counted in cases, and only a time limit of the user ends it early. The verdict is then
+ *   unknown, unless that limit has dropped only extra goals or generated cases.
  * - A promise is kept only if that part ran, each of its goals that is not optional showed its situation, and a check
  *   of the promise followed.
  * - If a fault did not strike although the machine allows it, the verdict is unknown.

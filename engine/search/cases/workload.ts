@@ -10,6 +10,7 @@ import { GeneratedShare } from './generatedShare.ts';
 import {
   type CaseGoalResult,
   type CaseResult,
+  EXTRA_NOT_RUN,
   type FindingStatus,
   failedFirst,
   goalResult,
@@ -79,10 +80,12 @@ function generatedCount({ runs, shard = { index: 1, count: 1 } }: Extent): numbe
   return Math.ceil((runs - shard.index + 1) / shard.count);
 }
 
-/** Whether cases are left that only a time limit of the user may drop: the required ones, and a set number of generated ones. */
+/** Whether cases are left that only a time limit of the user may drop: the fixed ones, and a set number of generated ones. */
 export function hasCountedCases(options: Extent, result: CaseResult): boolean {
   if (result.bailed || options.skipsGoals) return false;
-  if (isFirstShard(options.shard) && result.goals.some(({ isPending }) => isPending)) return true;
+  const isLeft = ({ isPending, obstacle }: CaseGoalResult): boolean =>
+    isPending === true || (options.isTimeUsual === true && obstacle === EXTRA_NOT_RUN);
+  if (isFirstShard(options.shard) && result.goals.some(isLeft)) return true;
   const isCounted = options.isTimeUsual === true && Number.isFinite(options.runs);
   return isCounted && result.runs < generatedCount(options) && !hasSeenEnough(options, result);
 }
@@ -218,9 +221,10 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     return missed;
   }
 
-  /** Extra cases leave the generated ones the time that those are likely to need, or their share, but at most half of all. */
+  /** Under a limit of the user, extra cases leave the generated ones the time that those are likely to need, or their share, but at most half of all. */
   #hasTimeForExtra(): boolean {
     const { budget, options } = this.#context;
+    if (options.isTimeUsual) return true;
     const meanMs = (performance.now() - this.#beganMs) / Math.max(1, this.#runs.size);
     const { runs, generatedShare = 0, timeLimitMs = 0 } = options;
     const shareMs = runs > 0 ? generatedShare * timeLimitMs : 0;

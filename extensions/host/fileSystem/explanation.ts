@@ -137,6 +137,8 @@ function operationsAround(model: DiskModel, crash: Crash, answers: readonly Answ
     if (operation.kind === 'failure') return `${operation.text}  <-- the failed call`;
     return `${operation.text}${lost.has(operation) ? `: lost${inPart}` : ''}`;
   };
+  const restartAfter = (index: number): readonly string[] =>
+    index + 1 === model.recording.restartedAfter ? ['-- killed, and started again --'] : [];
   const answersAfter = (index: number): readonly string[] =>
     answersBetween(
       answers,
@@ -155,7 +157,12 @@ function operationsAround(model: DiskModel, crash: Crash, answers: readonly Answ
     ...(first > 0 ? ['...'] : []),
     ...operations
       .slice(first, crash.after)
-      .flatMap((each, nth) => [lineOf(each), ...writebacksAfter(first + nth), ...answersAfter(first + nth)]),
+      .flatMap((each, nth) => [
+        lineOf(each),
+        ...writebacksAfter(first + nth),
+        ...restartAfter(first + nth),
+        ...answersAfter(first + nth),
+      ]),
     crash.loss.rule === 'nothing' ? '-- killed --' : '-- power lost --',
     ...next.map(({ text, beganMs }) => `${text}: ${beganMs < crashMs ? 'had not returned' : 'came later'}`),
   ];

@@ -13,10 +13,20 @@ export { type Explanation, explain } from './explanation.ts';
 export { differences, Folder } from './folder.ts';
 export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';
 export { TooMuchData } from './pages.ts';
-export { type CallPlace, type Image, type Inode, type Operation, PAGE, pathsIn, type Recording } from './recording.ts';
+export {
+  type CallPlace,
+  continued,
+  type Image,
+  type Inode,
+  type Operation,
+  PAGE,
+  pathsIn,
+  type Recording,
+} from './recording.ts';
 export { type CrashState, type CrashStates, crashStates } from './states.ts';
 export { readCalls } from './strace/calls.ts';
 export { type Injection, injectionAt, straceObstacle, straceWords, type TraceOptions } from './strace/command.ts';
 export { interpret, type Trace } from './strace/interpreter.ts';
+export { SyncCounter } from './strace/syncCounter.ts';
 export { Watcher } from './strace/watcher.ts';
 export { unseenIn } from './unseen.ts';

@@ -91,6 +91,26 @@ export interface Recording {
   readonly before: Image;
   readonly operations: readonly Operation[];
   readonly writebacks?: readonly Writeback[];
+  /** So many of the operations are those of an earlier process, which was killed. */
+  readonly restartedAfter?: number;
+}
+
+/**
+ * The recording of a process that was killed, continued by that of its successor.
+ * @param later has begun with the very image that `killed` leaves, so that the two number their inodes alike.
+ */
+export function continued<Later extends Recording>(killed: Recording, later: Later): Later {
+  const { length } = killed.operations;
+  return {
+    ...later,
+    before: new Map([...later.before, ...killed.before]),
+    operations: [...killed.operations, ...later.operations],
+    writebacks: [
+      ...(killed.writebacks ?? []).filter(({ after }) => after <= length),
+      ...(later.writebacks ?? []).map((each) => ({ ...each, after: length + each.after })),
+    ],
+    restartedAfter: length,
+  };
 }
 
 /** An inode without contents. */

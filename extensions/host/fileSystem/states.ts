@@ -274,8 +274,11 @@ export interface CrashStates {
   at(ms: number, rule: 'nothing' | 'everything'): Crash & { readonly key: bigint };
 }
 
-/** Enumerates the states. To try them, order them with `eachFormFirst`, and build each with `model.imageAfter`. */
-export function crashStates(model: DiskModel): CrashStates {
+/**
+ * Enumerates the states. To try them, order them with `eachFormFirst`, and build each with `model.imageAfter`.
+ * @param isKillOnly leaves out those that need a power loss.
+ */
+export function crashStates(model: DiskModel, isKillOnly = false): CrashStates {
   const { operations } = model.recording;
   const unsafe = new UnsafeChanges(model);
   const states = new Map<bigint, CrashState>();
@@ -289,6 +292,7 @@ export function crashStates(model: DiskModel): CrashStates {
     for (const { loss, tags, path } of unsafe.options()) {
       const key = unsafe.done ^ tags;
       if (loss.rule === 'nothing' || loss.rule === 'everything') keys[loss.rule].push(key);
+      if (isKillOnly && loss.rule !== 'nothing') break;
       const known = states.get(key);
       // A state keeps the mildest explanation of its last moment.
       if (known?.after === after || (known && loss.rule === 'one page' && known.loss.rule !== 'one page')) continue;

@@ -39,7 +39,12 @@ export function traced(folder: Folder, script: string, options?: TraceOptions) {
     cwd: folder.path,
     encoding: 'utf8',
   });
-  const trace = interpret(readCalls([file]), { before, paths: [folder.path], directory: folder.path });
+  const trace = interpret(readCalls([file]), {
+    before,
+    paths: [folder.path],
+    directory: folder.path,
+    isPartial: options?.injection?.path !== undefined,
+  });
   return { trace, status, stderr };
 }
 

@@ -15,8 +15,6 @@ import { commandStore } from './open.ts';
 
 /** No machine is this slow. A test that needs the deadline to pass runs on a simulated clock. */
 const SETTLE_SECONDS = 120;
-/** Crash points run in a process of their own on the real clock, and await a lost write for a part of this time. */
-const FOR_A_FLAW = { settleSeconds: 12 };
 
 /** The store of a file with these keys. Its commands begin in `$DATA`. */
 function storeOf(store: StoreFile) {
@@ -63,14 +61,16 @@ const eachLine = (body: string): string => `while read -r id value; do ${body} &
 const SAVE = 'echo "$id $value" >.new && sync .new && mv .new $id && sync .';
 const sound = { write: eachLine(SAVE), read: 'set -- [wk]*; [ ! -e "$1" ] || cat "$@"', settleSeconds: SETTLE_SECONDS };
 
-const crashPoints = (ms: number): CrashPointsStep => ({ do: 'crash-points', nodes: ['node1'], ms });
+const crashPoints: CrashPointsStep = { do: 'crash-points', nodes: ['node1'], sample: 8 };
+/** A search for one form ends at its first finding. */
+const toAFinding: CrashPointsStep = { do: 'crash-points', nodes: ['node1'], form: 'any' };
 const kill = { do: 'restart', nodes: ['node1'] };
 const write = { do: 'write' };
 
 describe.skipIf(await straceObstacle())('a store of two commands', () => {
   test('that is sound keeps its values, overwrites and deletions', async () => {
     const store = { ...sound, write: eachLine(`if [ "$value" ]; then ${SAVE}; else rm $id && sync .; fi`) };
-    const steps = [{ do: 'startWriters' }, kill, write, crashPoints(0)];
+    const steps = [{ do: 'startWriters' }, kill, write, crashPoints];
     const { violations, obstacle, checks } = await play({ ...store, valueBytes: 5000, overwrites: true }, ...steps);
     expect([violations, obstacle]).toEqual([[], undefined]);
     expect([...checks.keys()]).toEqual(expect.arrayContaining(['DU-1', 'DK-1', 'DK-2']));
@@ -95,7 +95,7 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
 
   test('runs once for each id with $ID, and is caught if it does not sync', async () => {
     const store = { ...sound, setup: 'touch "$DATA/ids"', write: 'echo $ID >>ids', read: 'cat ids' };
-    const { violations } = await play({ ...store, ...FOR_A_FLAW }, crashPoints(60_000));
+    const { violations } = await play(store, toAFinding);
     expect(violations).toMatchObject([
       { property: 'DK-1', message: expect.stringContaining('before its data was synced') },
     ]);
@@ -105,9 +105,9 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     const append = `exec 3>>ids; ${eachLine('echo "[$id]" >&3')}`;
     const store = { ...sound, read: "grep -aoP '\\[\\Kw\\d+(?=])' ids", budget: { lostMs: 2000 } };
     const syncing = `touch ids; (while sleep 0.2; do sync ids; done) & ${append}`;
-    const passed = await play({ ...store, write: syncing }, crashPoints(300));
+    const passed = await play({ ...store, write: syncing }, crashPoints);
     expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);
-    const { violations } = await play({ ...store, write: append, ...FOR_A_FLAW }, crashPoints(60_000));
+    const { violations } = await play({ ...store, write: append }, toAFinding);
     expect(violations).toMatchObject([{ property: 'DK-1' }]);
   });
 
@@ -122,18 +122,16 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
         read: `${open(boot)}; grep -ax 'w[0-9]*' index | sort -u`,
         settleSeconds: SETTLE_SECONDS,
       });
-      const passed = await play(storeWith('cat /proc/sys/kernel/random/boot_id'), crashPoints(0));
+      const passed = await play(storeWith('cat /proc/sys/kernel/random/boot_id'), crashPoints);
       expect([passed.violations, passed.obstacle]).toEqual([[], undefined]);
-      expect((await play({ ...storeWith('echo same'), ...FOR_A_FLAW }, crashPoints(0))).violations).toMatchObject([
-        { property: 'DK-1' },
-      ]);
+      expect((await play(storeWith('echo same'), toAFinding)).violations).toMatchObject([{ property: 'DK-1' }]);
     },
   );
 
   test('is said to garble its data if a read has a part of a value', async () => {
     const inPlace = eachLine('echo "$id $value" >$id && sync $id .');
     const store = { write: inPlace, read: 'grep -ah ^w w*', valueBytes: 4200, settleSeconds: SETTLE_SECONDS };
-    const { violations } = await play({ ...store, ...FOR_A_FLAW }, crashPoints(60_000));
+    const { violations } = await play(store, toAFinding);
     expect(violations).toMatchObject([{ property: 'DK-1', kind: 'data is garbled' }]);
   });
 

@@ -27,6 +27,7 @@ const TO_OVERWRITE = 'add valueBytes and overwrites to the file';
 /** Reports would otherwise advise adding methods to a driver. */
 const ADVICE = {
   readValue: 'add valueBytes to the file',
+  compact: 'add a command compact to the file',
   putKey: TO_OVERWRITE,
   deleteKey: TO_OVERWRITE,
   readKeys: TO_OVERWRITE,

@@ -9,7 +9,7 @@ import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../model/util/words.ts';
 import { nearMisses, validated } from '../drivers/validate.ts';
 import { failedMethods, membersIn } from '../drivers/wrappers.ts';
-import { adviceFor } from '../scenarios/advice.ts';
+import { adviceFor, hasFailed } from '../scenarios/advice.ts';
 import type { Exemption, SystemProperty } from '../scenarios/check.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import { namesIn, offeredBy, strayName, unusedFaults } from '../scenarios/faultSelection.ts';
@@ -85,9 +85,14 @@ function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoa
   return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
 }
 
-/** The properties of the checks whose fault or members the run lacks. The report lists those as not tried. */
+/**
+ * The properties of the checks whose fault or members the run lacks. The report lists those as not tried. If the fault
+ * was planned and had to be given up, they are listed as not checked instead.
+ */
 function unlistedProperties(kind: AnyKind, offered: SystemDriver): readonly SystemProperty[] {
-  const names = offeredBy(offered, kind.faults ?? []).map(({ name }) => name);
+  const { faults = [] } = kind;
+  const givenUp = faults.filter(({ needs }) => needs.some((method) => hasFailed(method, offered)));
+  const names = [...offeredBy(offered, faults), ...givenUp].map(({ name }) => name);
   return kind.checks.flatMap(({ fault, needs = [], properties }) =>
     (fault === undefined || names.includes(fault)) && needs.every((name) => Reflect.get(offered, name) !== undefined)
       ? []

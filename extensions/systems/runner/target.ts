@@ -27,7 +27,7 @@ import { expectPlayable, sizeToOpen } from './playable.ts';
 import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
 import { UncaughtErrors } from './uncaught.ts';
 
-/** The time limit unless the user sets one. It drops only extra scenarios. */
+/** The time limit unless the user sets one. It ends only shrinking, and the random scenarios beyond their usual number. */
 export const USUAL_TIME_MS = durations.runner.usualTimeMs;
 
 /** The first `open` of a driver has thrown or hung. */

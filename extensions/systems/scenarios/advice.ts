@@ -29,6 +29,7 @@ const activities: Readonly<Record<string, string>> = {
   cutPower: 'cutting the power',
   syncDisks: 'syncing the disks',
   fillDisk: 'filling or freeing a disk',
+  crashPoints: 'crash points',
   damageFile: 'damaging a file',
   replace: 'giving a node an empty disk',
   repair: 'the repair',

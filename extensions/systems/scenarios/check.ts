@@ -27,7 +27,7 @@ export interface FixedGoal<Driver, S extends Step> {
   readonly proof?: readonly string[];
   /** A sound system may be unable to show the situation. Its scenarios must run, but only once. */
   readonly isOptional?: boolean;
-  /** It is optional, comes after all others, and runs only if there is time. A slow system thus still gets its verdict. */
+  /** It is optional, comes after all others, and runs only if `--time` allows. A run with little time thus still gets its verdict. */
   readonly isExtra?: boolean;
   /** It is extra, and runs only if the user names its scenario. */
   readonly isOnRequest?: boolean;

@@ -15,8 +15,6 @@ export interface NamedFault {
   readonly title?: string;
   /** The driver's methods that it calls. The first injects it, and returns the proof. */
   readonly needs: readonly string[];
-  /** A driver that does not promise to survive that other fault does not promise this one either. */
-  readonly promisedWith?: string;
   /** Why this design cannot be given the fault, although its driver has the methods. */
   obstacle?(driver: SystemDriver): string | undefined;
 }
@@ -56,7 +54,7 @@ export function offeredBy<Fault extends NamedFault>(driver: SystemDriver, faults
 
 function reasonAgainst(fault: NamedFault, driver: SystemDriver, names: readonly string[]): string | undefined {
   const { name, needs } = fault;
-  const declared = driver.notPromised?.[name] ?? driver.notPromised?.[fault.promisedWith ?? name];
+  const declared = driver.notPromised?.[name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
   if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;

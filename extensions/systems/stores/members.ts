@@ -89,11 +89,13 @@ export const placementMembers: MemberTypes<Omit<Sharded, keyof Store>> = {
   forget: 'function?',
 };
 
-/** The methods without which a run can go on. */
+/** The methods without which a run can go on. A fault that cannot be injected is not among them, and leaves no verdict. */
 export const dispensable: readonly string[] = [
   ...new Set<keyof (Replicated & Sharded)>([
     ...(['readValue', 'readNodeValue', 'readNode', 'replace', 'repair', 'addNode', 'removeNode'] as const),
-    ...[...workloads, ...faults].flatMap(({ needs }) => needs),
+    ...workloads.flatMap(({ needs }) => needs),
+    // It fails only for a client that refuses crash states.
+    'crashPoints',
     ...(['leader', 'compact', 'fullCopies', 'copies', 'throttle'] as const),
   ]),
 ];

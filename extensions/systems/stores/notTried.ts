@@ -61,6 +61,7 @@ export function notTried(driver: Store): readonly string[] {
       ? ['stale reads between a fault and the recovery from it, if the budget lets it take those writes']
       : []),
     ...unused,
+    ...(driver.crashPoints && !driver.compact ? [`a compaction on request (${adviceFor(['compact'], driver)})`] : []),
     ...valuesNotTried(driver),
     ...(driver.writeExpiring ? ['demanding that a key is gone some time after it has expired'] : []),
     ...(driver.transact && driver.isolation === undefined

@@ -16,6 +16,8 @@ export interface Workplace {
   readonly paths: readonly string[];
   /** Their first working directory. */
   readonly directory: string;
+  /** Only the calls on one path were recorded, and so none that starts a thread. */
+  readonly isPartial?: boolean;
 }
 
 /** A file in the folder. */
@@ -35,9 +37,9 @@ export class OperationLog {
   readonly threads: Threads;
   readonly operations: Operation[] = [];
 
-  constructor({ before, paths, directory }: Workplace) {
+  constructor({ before, paths, directory, isPartial }: Workplace) {
     this.tree = new Tree(before, paths);
-    this.threads = new Threads(directory);
+    this.threads = new Threads(directory, isPartial);
   }
 
   /** @param shown what stands between the brackets in the text of the operation. */

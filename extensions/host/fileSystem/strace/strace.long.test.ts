@@ -114,6 +114,17 @@ describe.skipIf(await straceObstacle())('with strace', () => {
 
   const script = 'echo a >f; echo pipe | cat >/dev/null; echo b >>f; echo c >>f; sync f';
 
+  test('threads share their position in a file, also where only the calls on that file are recorded', () => {
+    const folder = folderWith('');
+    const threads = python(`file = os.open(os.path.abspath("f"), os.O_WRONLY | os.O_CREAT)
+os.write(file, b"a")
+thread = threading.Thread(target=os.write, args=(file, b"b")); thread.start(); thread.join()
+os.write(file, b"c")`);
+    const injection = { call: 'write', nth: 9, path: join(folder.path, 'f'), effect: 'EIO' } as const;
+    const writes = traced(folder, threads, { injection }).trace.operations.filter(({ kind }) => kind === 'write');
+    expect(writes.map(({ text }) => text)).toEqual([0, 1, 2].map((offset) => `write(f, 1 bytes at ${offset})`));
+  });
+
   test('one call fails, by its path or by its count', () => {
     const folder = folderWith('');
     const { operations } = traced(folder, script).trace;

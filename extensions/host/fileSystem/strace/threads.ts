@@ -27,10 +27,17 @@ export interface Thread {
 export class Threads {
   readonly #threads = new Map<number, Thread>();
 
-  /** @param directory where the recorded commands start. */
-  constructor(private readonly directory: string) {}
+  /**
+   * @param directory where the recorded commands start.
+   * @param isPartial the trace lacks the starts of threads, so all those of a program are taken to share their files.
+   */
+  constructor(
+    private readonly directory: string,
+    private readonly isPartial = false,
+  ) {}
 
-  of({ thread: id }: Call): Thread {
+  of({ thread: own, place }: Call): Thread {
+    const id = this.isPartial ? place.program : own;
     const thread = this.#threads.get(id) ?? { files: new Map(), context: { directory: this.directory, umask: 0o022 } };
     this.#threads.set(id, thread);
     return thread;

@@ -21,8 +21,8 @@ store() {
   while read -r ID VALUE; do run "$write_command" </dev/null >/dev/null && echo "$ID" || return; done
 }
 
-# Reads $DATA, and prints what is wrong with it. The first word is `unreadable`, `garbled` or `lost`.
-# usage: judge ACKNOWLEDGED_IDS LINES_THAT_WERE_WRITTEN IDS_THAT_NOBODY_WROTE
+# Reads $DATA, and prints what is wrong with it. The first word is `unreadable`, `garbled`, `lost` or `stale`.
+# usage: judge ACKNOWLEDGED_IDS LINES_THAT_WERE_WRITTEN IDS_THAT_NOBODY_WROTE [KEYS_WITH_THEIR_VALUES]
 judge() {
   # Some programs end after they have repaired their files, so the read gets a second try.
   for attempt in 1 2; do run "$read_command" </dev/null >"$work/read" 2>"$work/errors" && status=0 && break || status=$?; done
@@ -39,15 +39,18 @@ judge() {
     part == "acknowledged" { acknowledged[++all] = id }
     part == "written" { written[id] = value }
     part == "invented" { invented[id] = 1 }
+    part == "keys" { allowed[id] = " " value " " }
     part == "read" {
-      held[id] = 1
+      held[id] = value
       if (id !~ /^[wk][0-9]+$/ || id in invented || (has_values > 0 && id in written && written[id] != value)) note("garbled", id)
     }
     END {
       for (nth = 1; nth <= all; nth++) if (!(acknowledged[nth] in held)) note("lost", acknowledged[nth])
+      for (id in allowed) if (!index(allowed[id], " " (id in held ? held[id] : "-") " ")) note("stale", id)
       tell("garbled", "lines of the read are not as they were written")
       tell("lost", "of " all " acknowledged ids are missing")
-    }' part=acknowledged "$1" part=written "$2" part=invented "$3" part=read -
+      tell("stale", "keys are not as their last acknowledged overwrite or deletion left them")
+    }' part=acknowledged "$1" part=written "$2" part=invented "$3" part=keys "${4:-/dev/null}" part=read -
 }
 
 set_up() { [ -z "$setup_command" ] || run "$setup_command" </dev/null; }

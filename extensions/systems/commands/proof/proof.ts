@@ -31,6 +31,7 @@ const PATIENCE = 4;
 const REPRODUCE = [
   'usage: sh reproduce.sh [FOLDER]',
   'This runs the command that reads on a copy of store/, and compares its output with acknowledged.txt.',
+  'keys.txt has the values that each overwritten key may have, and - where it may be absent.',
 ];
 
 const REAL_DISK = [
@@ -78,17 +79,19 @@ function writeScript(path: string, comment: readonly string[], parts: readonly s
   writeFileSync(path, ['#!/bin/sh', ...lines, '', ...parts].join('\n'), { mode: 0o755 });
 }
 
-/** Undefined where the script has no means: it makes only ext4 and XFS, and fails calls only while ids are written. */
+/** Undefined where the script has no means: it makes only ext4 and XFS, brings one crash about, and fails calls only while ids are written. */
 function realDiskSettings({
   rule,
   failedCall,
   isPowerLoss,
+  isAfterRestart,
   search,
   symptom,
 }: FailedState): readonly string[] | undefined {
   const fileSystem = /^(any|ext4)/.test(rule) ? 'ext4' : rule.startsWith('XFS') ? 'xfs' : undefined;
   const ofCall = failedCall?.includes('sync(') ? 'failed-sync' : 'full-disk';
   if (fileSystem === undefined || (failedCall !== undefined && search === 'failed-compaction')) return undefined;
+  if (isAfterRestart || symptom === 'unwritable' || symptom === 'stale') return undefined;
   return assignments({
     file_system: failedCall === undefined ? fileSystem : 'ext4',
     way: failedCall === undefined ? (isPowerLoss ? 'power-loss' : 'kill') : ofCall,
@@ -123,9 +126,15 @@ export function addProof(destination: string, library: Library, state: FailedSta
   copyProgram(at('program'), library);
   const written = valueBytes === undefined ? [] : state.written.map((id) => `${id} ${valueFor(id, { valueBytes })}`);
   writeFileSync(at('written.txt'), linesOf(written));
+  const keys = state.keys.map(({ key, values }) => [key, ...values.map((value) => value || '-')].join(' '));
+  writeFileSync(at('keys.txt'), linesOf(keys));
   writeFileSync(at('invented.txt'), linesOf(state.invented));
   writeFileSync(at('trace.txt'), redact(linesOf([...finding, ...state.operations])));
-  writeScript(at('reproduce.sh'), [...finding, ...REPRODUCE, ...BOTH], [...common, partOfScript('reproduce.sh')]);
+  writeScript(
+    at('reproduce.sh'),
+    [...finding, ...REPRODUCE, ...BOTH],
+    [...assignments({ symptom: state.symptom }), ...common, partOfScript('reproduce.sh')],
+  );
   if (ofRealDisk === undefined) return;
   const parts = [AS_ROOT, ...ofRealDisk, ...common, partOfScript('realDisk.sh')];
   writeScript(at('real-disk.sh'), [...finding, ...REAL_DISK, ...BOTH], parts);

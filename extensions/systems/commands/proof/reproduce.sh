@@ -9,7 +9,18 @@ if mkdir "$(dirname "$first_data")" 2>/dev/null; then made=$(dirname "$first_dat
 export DATA="${made:-$work}/store"
 cp -a "$here/store" "$DATA" || exit 2
 
-judge "$here/acknowledged.txt" "$here/written.txt" "$here/invented.txt" >"$work/verdict"
+if [ "$symptom" = unwritable ]; then
+  # The program gets a second try, as it does for a read.
+  for number in 9999998 9999999; do
+    new_lines $number $number | store 2>"$work/errors" | tee "$work/answers" | grep -qx w$number &&
+      { echo 'The store takes a write. The failure does not show.'; exit 0; }
+  done
+  echo 'unwritable: no write was acknowledged, also at a second try'
+  cat "$work/answers" "$work/errors" | head -n 20 | cut -c 1-300
+  exit 1
+fi
+
+judge "$here/acknowledged.txt" "$here/written.txt" "$here/invented.txt" "$here/keys.txt" >"$work/verdict"
 [ -s "$work/verdict" ] || { echo 'The read has every acknowledged id. The failure does not show.'; exit 0; }
 cat "$work/verdict"
 exit 1

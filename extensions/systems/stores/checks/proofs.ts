@@ -1,6 +1,7 @@
 /**
  * Looks in a history for evidence that an injected fault had an effect: a proof from the driver, or a write that failed
  * or a server that exited under the fault. A fault's fixed scenarios need such evidence to count.
+ * A read that is answered while no node can run is evidence to the contrary.
  */
 
 import { record, texts, words } from '../../../../model/util/schema.ts';
@@ -19,6 +20,10 @@ export const proofs: Checker = (context) => {
   const outages = context.view(Outages);
   let stoppedAt = 0;
   return (event, line) => {
+    const called = data.read?.copy.node === undefined ? data.read?.copy.called : undefined;
+    const down = called === undefined ? [] : outages.downSince(called);
+    if (down[0] && outages.members.every((member) => down.some(({ node }) => node === member)))
+      context.failedToInject(`the fault ${down[0].fault} did not strike: a read was answered while every node had it`);
     if (event.type === 'call' && event.method === 'stop') stoppedAt = line;
     else if (event.type === 'fault' && event.edge === 'begins') context.saw(wasInForce(event.fault));
     else if (event.type === 'observed' && event.what === 'proof') {

@@ -1,20 +1,24 @@
 /**
  * Turns the results of restarting a store on simulated crash states into violations and facts for the certificate. The
  * store must keep its acknowledged writes (DK-1) and serve again (DK-2) after a crash at any file operation, also if
- * one unsynced page is lost (DK-3). After a failed call, it must lose no acknowledged write (DK-4).
+ * one unsynced page is lost (DK-3). After a failed call, it must lose no acknowledged write, and must not become
+ * unable to start (DK-4).
  */
 
 import { amount, figure } from '../../../../reports/cases/figures.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
 import type { CheckContext, Checker, Violation } from '../../history/checker.ts';
+import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
 import type { Check } from '../../scenarios/check.ts';
 import { mayLose } from '../driver/budget.ts';
 import { isLibrary } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
-import { someOf } from '../state/dataset.ts';
+import { isDeletion, someOf } from '../state/dataset.ts';
 import {
   failsCalls,
   isNote,
+  isOutage,
+  isRequired,
   type Outcome,
   observed,
   propertyOf,
@@ -25,6 +29,16 @@ import {
 import { addToRow } from './rows.ts';
 import { titleOf } from './searches.ts';
 import { type CrashPointsStep, FAULT } from './step.ts';
+
+/** The promises that a search checks. */
+export function propertiesOfSearch(search: Search): readonly string[] {
+  return failsCalls(search) ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'];
+}
+
+/** The promises that count as not checked if a search is not possible. */
+function dependingOn(search: Search): readonly string[] {
+  return isRequired(search) ? propertiesOfSearch(search) : [];
+}
 
 /** The situation that a search has judged a state. */
 export function wasSearched(search: Search): string {
@@ -41,6 +55,7 @@ const kinds: Record<Exclude<Outcome['is'], 'kept'>, string> = {
   invented: 'a read returns what nobody wrote',
   refused: 'a server does not start',
   silent: 'the store does not serve',
+  unwritable: 'the store takes no write',
 };
 
 function consequenceOf({ is, node, items = [], text }: Outcome): string {
@@ -52,16 +67,24 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
   if (is === 'invented')
     return `a read returns garbled data: ${someOf(items.map((item) => JSON.stringify(item.slice(0, 40))))}, which nobody wrote`;
   if (is === 'refused') return `${node} does not start, also at a second try${detail}`;
+  if (is === 'unwritable') return `the store answers reads, but takes no write, also at a second try${detail}`;
   return `${node ?? 'the store'} answers no read${detail}`;
 }
 
 /** What a program usually has to do differently. */
-function repairOf({ outcome: { is }, hasFailedCall, rule = '' }: Trial): string {
+function repairOf({ outcome, hasFailedCall, isAfterRestart, rule = '' }: Trial): string {
+  const { is, items = [] } = outcome;
   if (hasFailedCall)
     return 'treat a failed write or sync as fatal: report it, and take no further write until the files have been recovered';
-  if (is === 'refused' || is === 'silent')
+  if (is === 'unwritable')
+    return 'let a start remove or reuse what a crash has left, such as a lock or a temporary file';
+  if (isAfterRestart)
+    return 'let the recovery cut off a torn end, and sync the files and folders that it keeps, before a new write is acknowledged';
+  if (isOutage(outcome))
     return 'let the recovery discard what was never synced, such as the torn end of a log; or sync new data before anything refers to it';
   if (is !== 'lost') return 'give each record a checksum, and let the recovery discard those that fail it';
+  if (rule.startsWith('any file system') && items.some(isDeletion))
+    return 'keep a deletion for as long as any file has an older value of its key, also through a compaction';
   return rule.startsWith('any file system')
     ? 'write the data to its file before it is acknowledged, and never overwrite its only copy'
     : 'before a write is acknowledged, sync its data, and the folder of each file that was created, linked or renamed for it';
@@ -101,14 +124,22 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
   };
 }
 
-function factOf({ search, operations, acknowledged, points, forms, tried, formsTried }: Searched): string {
+function factOf(searched: Searched): string {
+  const { search, operations, acknowledged, points, forms, tried, formsTried, followed = 0 } = searched;
   const sample = `${figure(tried)} of them, of ${figure(formsTried)} of their ${amount(forms, 'form')}`;
   const recorded = `${amount(operations, 'file operation')} and ${amount(acknowledged, 'acknowledged write')}`;
+  const writes = followed > 0 ? `, and took further writes after ${amount(followed, 'restart')}` : '';
   if (failsCalls(search) && points === 0) return `${titleOf(search)}, with ${recorded}, had no further call to fail`;
   return failsCalls(search)
     ? `${titleOf(search)}, with ${recorded}, gave ${amount(points, 'way')} to fail a call with EIO or ENOSPC or to cut a write short; ${sample}, were tried`
-    : `${titleOf(search)}, with ${recorded}, could leave ${amount(points, 'crash state')}; the store was started on ${sample}`;
+    : `${titleOf(search)}, with ${recorded}, could leave ${amount(points, 'crash state')}; the store was started on ${sample}${writes}`;
 }
+
+/** Why a search does not count if its store has made no call that could fail. */
+const withoutCalls: Partial<Record<Search, string>> = {
+  'failed-rotation': 'the store rotated no log under that load (give it smaller logs)',
+  'failed-compaction': 'the compaction made no call that could fail (let compact force one)',
+};
 
 /** What the trials of one step have shown. */
 class Trials {
@@ -135,18 +166,23 @@ class Trials {
     const violation = { ...violationOf(trial, property, kinds[trial.outcome.is], this.store), lines: [line] };
     if (!context.isChecked(property)) this.#excused.set(property, (this.#excused.get(property) ?? 0) + 1);
     else if (violation.isNote) this.#notes.push(violation);
-    // The user may waive this one, so the search goes on for what is worse.
-    else if (property === 'DK-3') context.suspect(violation);
-    else context.fail(violation);
+    // The search goes on for the other promises, and for what is worse.
+    else context.suspect(violation);
   }
 
   sumUp(searched: Searched, line: number): void {
     const { context } = this;
     const lines = [this.#first ?? line, line];
-    // Many stores rotate no log in so short a time, or write nothing when they shut down.
-    const hasNoCalls = searched.points === 0 && searched.search !== 'failed-calls';
-    if (searched.tried > 0 || hasNoCalls) context.saw(wasSearched(searched.search), ...lines);
+    const { search, points, tried } = searched;
     context.forms(searched.forms, searched.forms - searched.formsTried);
+    context.fail(...this.#notes);
+    const lacking = searched.lacking ?? (points === 0 ? withoutCalls[search] : undefined);
+    if (lacking !== undefined) {
+      context.cannotCheck(lacking, ...dependingOn(search));
+      return;
+    }
+    // Many stores write nothing when they shut down or recover.
+    if (tried > 0 || (points === 0 && !isRequired(search))) context.saw(wasSearched(search), ...lines);
     // A store that syncs each page before it writes the next has no such state.
     if (searched.withLostPage === 0 && searched.tried > 0) context.checked('DK-3');
     const excused = [...this.#excused].map(
@@ -154,7 +190,6 @@ class Trials {
     );
     context.state([factOf(searched), ...excused, ...searched.limits].join('; '), ...lines);
     context.note('check', factOf(searched));
-    context.fail(...this.#notes);
   }
 }
 
@@ -169,7 +204,9 @@ const checkerFor =
       const unseen = observed.unseen.in(event);
       if (trial) trials.take(trial, line);
       if (searched) trials.sumUp(searched, line);
-      if (unseen) context.state(`nothing is claimed about ${titleOf(unseen.search)}: ${unseen.reason}`);
+      if (unseen?.isFailure)
+        context.failedToInject(`crash points failed in ${titleOf(unseen.search)}: ${unseen.reason}`);
+      else if (unseen) context.cannotCheck(unseen.reason, ...dependingOn(unseen.search));
     };
   };
 
@@ -185,8 +222,13 @@ export const crashStates: Check<Store, never> = {
     { id: 'DK-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
   ],
   checker: checkerFor,
-  exemption({ notPromised }, id) {
-    const reason = id === 'DK-1' || id === 'DK-4' ? notPromised?.['DU-1'] : undefined;
-    return reason === undefined ? undefined : { status: 'not promised', reason };
+  exemption(driver, id) {
+    const { notPromised } = driver;
+    const reason =
+      id === 'DK-1' || id === 'DK-4' ? notPromised?.['DU-1'] : id === 'DK-3' ? notPromised?.power : undefined;
+    if (reason !== undefined) return { status: 'not promised', reason };
+    return hasFailed('crashPoints', driver)
+      ? { status: 'not checked', reason: adviceFor(['crashPoints'], driver) }
+      : undefined;
   },
 };

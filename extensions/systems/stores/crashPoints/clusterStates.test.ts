@@ -13,7 +13,8 @@ const follower = diskOf('follower', 'create f', 'sync f', 'nothing', 'write f 0 
 
 function statesOf(more: Partial<Choice>) {
   const disks = [leader, follower];
-  return clusterStates(disks, { ...choice, sinceMs: 2, ...more }).states.map((state) => {
+  const { states, count } = clusterStates(disks, { ...choice, sinceMs: 2, ...more });
+  return states.slice(0, count).map((state) => {
     const files = state.crashes.map((crash, nth) => sketchOf(disks[nth]?.model.imageAfter(crash) ?? new Map()).f);
     return { ...state, files: files.join('|') };
   });
@@ -29,6 +30,12 @@ test('every state is one instant of all nodes, and comes once, at its last insta
     'x|x until Infinity',
     '| until 4',
   ]);
+});
+
+test('a store that promises only kills gets only what they leave', () => {
+  const states = statesOf({ isKillOnly: true, canLoseLeader: true });
+  expect(states.map(({ files }) => files).sort()).toEqual(['xy|x', 'x|', 'x|x', '|']);
+  expect(new Set(states.flatMap(({ crashes }) => crashes.map(({ loss }) => loss.rule)))).toEqual(new Set(['nothing']));
 });
 
 test('the leader stays down only where all disks have lost all that they can', () => {

@@ -12,40 +12,16 @@
 
 import { grouped } from '../../../../model/util/lists.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
-import {
-  type Crash,
-  type CrashState,
-  type CrashStates,
-  crashStates,
-  type DiskModel,
-} from '../../../host/fileSystem/index.ts';
+import { type CrashState, type CrashStates, crashStates } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
+import { killsAfterChanges, powerLossesAmong } from './followUps.ts';
 import { safeTimes } from './idSearch.ts';
-
-/** The recording of one server's folder. */
-export interface RecordedDisk {
-  /** What the disk stands for in forms, such as `leader`. */
-  readonly role: string;
-  readonly model: DiskModel;
-}
-
-/** One instant of all disks. */
-export interface ClusterState {
-  /** One for each disk. */
-  readonly crashes: readonly Crash[];
-  /** The index of the disk whose state this is about. */
-  readonly focus: number;
-  readonly others: 'killed' | 'lose power';
-  readonly withoutLeader: boolean;
-  /** The writes that were acknowledged before this time must be there. */
-  readonly untilMs: number;
-  /** Whether a write was acknowledged while the disk could have fallen back to this state. */
-  readonly spansAcknowledgement: boolean;
-  readonly form: string;
-}
+import type { ClusterState, RecordedDisk } from './instant.ts';
 
 /** How many of the writes that look unsafe get their states tried first. */
 const MOST_SUSPECTS = 2;
+/** How many states of the form that was asked for are tried first. */
+const MOST_WANTED = 20;
 /** The sorts of loss, those that most often show a flaw first. */
 const SORTS = [
   'everything',
@@ -91,7 +67,7 @@ function distinctStates(disks: readonly Enumerated[], choice: Choice): ReadonlyM
   };
   for (const [focus, { states }] of disks.entries())
     for (const own of states.all.filter(({ untilMs }) => untilMs > choice.sinceMs)) {
-      const losesEverything = own.key === states.at(own.untilMs, 'everything').key;
+      const losesEverything = !choice.isKillOnly && own.key === states.at(own.untilMs, 'everything').key;
       add(focus, own, 'killed');
       if (own.loss.rule !== 'nothing' || losesEverything) add(focus, own, 'lose power');
       if (losesEverything && choice.canLoseLeader) add(focus, own, 'lose power', true);
@@ -123,9 +99,10 @@ function byRisk([one]: readonly ClusterState[], [other]: readonly ClusterState[]
   return Number(other?.spansAcknowledgement) - Number(one?.spansAcknowledgement);
 }
 
-/** The distinct states, and how many forms they have. Suspects come first, then one state of each form, then the rest. */
+/** The distinct states, and how many forms they have. Suspects come first, then one state of each form, then the rest.
+ * After these `count` states come the kills that are only followed up. */
 export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice) {
-  const disks = recorded.map((disk) => ({ ...disk, states: crashStates(disk.model) }));
+  const disks = recorded.map((disk) => ({ ...disk, states: crashStates(disk.model, choice.isKillOnly) }));
   const found = distinctStates(disks, choice);
   const all = [...found.values()].sort((one, other) => Math.sign(one.untilMs - other.untilMs) || 0);
   const forms = [...grouped(all, ({ form }) => form).values()];
@@ -135,9 +112,21 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   );
   const mixed = inTurns(SORTS.map((sort) => spread(sorts.get(sort) ?? [], choice.offset).sort(byRisk)));
   const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
-  const wanted = ordered.filter(({ form }) => form === choice.form).slice(0, 20);
-  const first = suspects(disks, found, choice);
-  const states = [...new Set([...first, ...wanted, ...ordered])];
-  const firstRound = new Set([...first, ...wanted, ...ordered.slice(0, forms.length)]).size;
-  return { states, suspects: first.length, forms: forms.length, firstRound };
+  const kills = killsAfterChanges(disks, choice);
+  const wanted = [...kills, ...ordered].filter(({ form }) => form === choice.form).slice(0, MOST_WANTED);
+  const first = choice.isKillOnly ? [] : suspects(disks, found, choice);
+  const leading = new Set([...first, ...wanted]);
+  const states = [...new Set([...leading, ...ordered])];
+  const firstRound = new Set([...leading, ...ordered.slice(0, forms.length)]).size;
+  const withKills = [...new Set([...states, ...kills])];
+  const followed = new Set([...wanted, ...inTurns([kills, powerLossesAmong(disks, states.slice(0, firstRound))])]);
+  return {
+    states: withKills,
+    count: states.length,
+    suspects: first.length,
+    wanted: leading.size,
+    forms: forms.length,
+    firstRound,
+    toFollow: [...followed].flatMap((state) => (state.withoutLeader ? [] : withKills.indexOf(state))),
+  };
 }

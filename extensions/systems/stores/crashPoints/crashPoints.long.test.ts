@@ -3,14 +3,13 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
-import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
+import { durations } from '../../../host/durations.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import { withNemesis } from '../../drivers/withFaults.ts';
 import { checkSystem } from '../../runner/checkSystem.ts';
 import { Instance } from '../../runner/instance.ts';
-import { SystemTarget } from '../../runner/target.ts';
 import type { Step } from '../../scenarios/check.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { logStore } from '../../testing/logStore.ts';
@@ -19,8 +18,9 @@ import { RESTARTED_FOR_CLIENT } from './memory.ts';
 import { searches as allSearches, type Search } from './observations.ts';
 import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
 
-/** A flaw must show well before this. A search that finds nothing is given `ms: 0`, and tries only the first states. */
-const LONG_ENOUGH_MS = 120_000;
+/** A search for one form ends at its first finding, of whatever form. */
+const TO_A_FINDING = { form: 'any' };
+const BRIEFLY = { sample: 3 };
 
 const stepOf = (parameters: SearchParameters): CrashPointsStep => ({ do: FAULT, nodes: ['node1'], ...parameters });
 
@@ -47,7 +47,6 @@ async function withElections(flaw: string): Promise<Replicated> {
   }
   return {
     ...store,
-    settleMs: 2000,
     write: (id) => expectLatestTerm().then(() => store.write(id)),
     read: () => expectLatestTerm().then(() => store.read()),
   };
@@ -78,34 +77,44 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     ['renames first', 'shutdown', 'DK-1', /^power lost after rename\(log.new, log\).* gone/],
     ['mmap and never syncs', 'writes', 'DK-1', /gone\n.*written through mmap to log/],
   ])('a store that %s is caught during %s', async (flaw, during, property, message) => {
-    const { violations } = await search([flaw], { during, ms: LONG_ENOUGH_MS });
+    const { violations } = await search([flaw], { during, ...TO_A_FINDING });
     expect(violations).toMatchObject([{ property, message: expect.stringMatching(message) }]);
   });
 
   test('a refusal that the user may waive is reported, and hides nothing worse', async () => {
     const gap = { property: 'DK-3', message: expect.stringMatching(/but later writes had: a does not start/) };
-    expect((await search(['refuses a gap'], { ms: 0 })).violations).toMatchObject([gap]);
-    const { violations } = await search(['refuses a gap and refuses a torn record'], { ms: LONG_ENOUGH_MS });
-    expect(violations).toMatchObject([{ property: 'DK-2' }, gap]);
+    const { violations } = await search(['refuses a gap and refuses a torn record'], {});
+    expect(violations).toMatchObject([gap, { property: 'DK-2' }]);
+  });
+
+  test('a store that cannot start after it has ignored a failed sync is not told to waive that', async () => {
+    const flaws = ['ignores a failed sync and refuses a gap'];
+    const { violations } = await search(flaws, { during: 'failed-calls', ...TO_A_FINDING });
+    expect(violations).toContainEqual(expect.objectContaining({ property: 'DK-4', kind: 'a server does not start' }));
+    expect(violations.filter(({ message }) => message.includes('notPromised'))).toEqual([]);
   });
 
   test('a store that writes through mmap is judged by what its files held at each sync', async () => {
-    const { violations, obstacle, facts } = await search(['mmap'], { ms: 300 });
+    const { violations, obstacle, facts } = await search(['mmap'], BRIEFLY);
     expect([violations, obstacle]).toEqual([[], undefined]);
     expect([...facts.keys()]).toContainEqual(expect.stringMatching(/started on [1-9].*through mmap to log/));
   });
 
-  test('a store whose client refuses an earlier election gets its verdict', async () => {
-    const steps = (ms: number) => [stepOf({ ms }), stepOf({ during: 'failed-calls', ms }), { do: 'write' }];
-    const { violations, obstacle, facts } = await play(() => withElections('none'), steps(0));
+  // These two mostly wait for the deadline of a store that is silent.
+  test.concurrent('a store whose client refuses an earlier election gets its verdict', async () => {
+    const steps = [stepOf(BRIEFLY), stepOf({ during: 'failed-calls', sample: 1 }), { do: 'write' }];
+    const { violations, obstacle, facts } = await play(() => withElections('none'), steps);
     expect([violations, obstacle]).toEqual([[], undefined]);
     expect([...facts.keys()].filter((fact) => fact.includes(RESTARTED_FOR_CLIENT))).toHaveLength(2);
     // This loss needs writes that the client lets through after the folders were set back.
-    const flawed = await play(() => withElections('appends to a fragment'), steps(LONG_ENOUGH_MS).slice(1));
+    const flawed = await play(
+      () => withElections('appends to a fragment'),
+      [stepOf({ during: 'failed-calls', ...TO_A_FINDING })],
+    );
     expect(flawed.violations).toMatchObject([{ property: 'DK-4' }]);
   });
 
-  test('a client that refuses for good a store which was set back gets the store no violation', async () => {
+  test.concurrent('a client that refuses for good a store which was set back gets the store no violation', async () => {
     const open = async (): Promise<Replicated> => {
       const store = await logStore('none');
       let most = 0;
@@ -114,15 +123,21 @@ describe.skipIf(await straceObstacle())('crash points', () => {
         most = Math.max(most, ids.length);
         return ids.length === most ? ids : Promise.reject(new Error('the server is stale'));
       }
-      return { ...store, settleMs: 1500, read };
+      return { ...store, read };
     };
-    const step = stepOf({ during: 'compaction', ms: 0, optional: true });
+    const step = stepOf({ during: 'shutdown', ...BRIEFLY, optional: true });
     await expect(play(open, [step])).rejects.toThrow(/the server is stale.*its client seems to remember/);
   });
 
   test('a sound store passes each search, and then serves as before', async () => {
-    const searches = allSearches.filter((each) => !['catch-up', 'snapshot', 'replacement'].includes(each));
-    const steps = [{ do: 'startWriters' }, ...searches.map((during) => stepOf({ during, ms: 100 })), { do: 'write' }];
+    const searches = allSearches.filter(
+      (each) => !['catch-up', 'snapshot', 'replacement', 'failed-rotation'].includes(each),
+    );
+    const steps = [
+      { do: 'startWriters' },
+      ...searches.map((during) => stepOf({ during, ...BRIEFLY })),
+      { do: 'write' },
+    ];
     const { violations, obstacle, facts } = await play(() => logStore('none'), steps);
     expect([violations, obstacle]).toEqual([[], undefined]);
     const counts =
@@ -131,33 +146,33 @@ describe.skipIf(await straceObstacle())('crash points', () => {
   });
 
   test("only strict POSIX demands the sync of a new file's folder", async () => {
-    const parameters = { during: 'first-start', ms: 500 } as const;
+    const parameters = { during: 'first-start' } as const;
     expect((await search(['forgets the folder'], parameters)).violations).toEqual([]);
     const { violations } = await search(['forgets the folder'], {
       ...parameters,
-      ms: LONG_ENOUGH_MS,
+      ...TO_A_FINDING,
       strictPosix: true,
     });
     expect(violations[0]?.message).toContain('allowed by strict POSIX');
   });
 
   test("the leader's disk does not hide a follower that never syncs", async () => {
-    expect((await search(['none', 'none'], { ms: 0 })).violations).toEqual([]);
-    const { violations } = await search(['none', 'never syncs'], { ms: LONG_ENOUGH_MS });
+    expect((await search(['none', 'none'], BRIEFLY)).violations).toEqual([]);
+    const { violations } = await search(['none', 'never syncs'], TO_A_FINDING);
     expect(violations[0]?.message).toMatch(/^on b, power lost .* and a stayed down\): .* gone/);
   });
 
   test('nothing is claimed of a store that keeps its data elsewhere', async () => {
     const [flaw, reason] = ['elsewhere', "the data does not lie in the nodes' folders"];
     await expect(search([flaw], {})).rejects.toThrow(reason);
-    const { violations, facts, situations } = await search([flaw], { optional: true });
+    const { violations, notChecked, situations } = await search([flaw], { optional: true });
     expect(violations).toEqual([]);
-    expect([...facts.keys()]).toContainEqual(expect.stringMatching(`^nothing is claimed .*${reason}`));
+    expect(notChecked?.['DK-1']).toContain(reason);
     expect([...situations.keys()].filter((each) => each.includes('crash state'))).toEqual([]);
   });
 
   test('a finding replays, and its state starts without the kit', async () => {
-    const [violation] = (await search(['refuses a torn record'], { ms: LONG_ENOUGH_MS }, join(tempFolder(), 'report')))
+    const [violation] = (await search(['refuses a torn record'], TO_A_FINDING, join(tempFolder(), 'report')))
       .violations;
     const replayed = await play(() => logStore('refuses a torn record'), violation?.steps ?? []);
     expect(replayed.violations[0]?.kind).toBe('a server does not start');
@@ -169,11 +184,7 @@ describe.skipIf(await straceObstacle())('crash points', () => {
   });
 
   test('a crash in the first start that leaves a store without writes unable to start is only noted', async () => {
-    const open = async (): Promise<Replicated> => {
-      const store = await logStore('trusts its synced marker');
-      // With few writes, the search has time for all its states on any machine.
-      return { ...store, write: (id) => sleep(400).then(() => store.write(id)), crashPointsMs: LONG_ENOUGH_MS };
-    };
+    const open = () => logStore('trusts its synced marker');
     const scenarios = ['first-start'];
     const { verdict, findings, unproven } = await checkSystem(open, { nemesis: FAULT, scenarios, runs: 0 });
     expect([verdict, findings]).toMatchObject(['conforms', [{ status: 'note', failure: { property: 'DK-2' } }]]);
@@ -181,13 +192,15 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     expect(unproven).toEqual([]);
   });
 
-  test('a driver that does not promise to survive a power loss gets crash points only by name', async () => {
-    const open = async () => ({ ...(await logStore('never syncs')), notPromised: { power: 'it is a cache' } });
-    const planWith = async (nemesis: string) =>
-      closeAfterTest(await SystemTarget.open(withNemesis(open, nemesis), { nemesis })).plan;
-    const unnamed = await planWith('all');
-    expect(unnamed.notTried).toContainEqual(expect.stringMatching(/^a crash at each.*not promised: it is a cache/));
-    expect(unnamed.properties.map(({ id }) => id)).not.toContain('DK-1');
-    expect((await planWith(FAULT)).properties.map(({ id }) => id)).toContain('DK-1');
+  test('a default run leaves out the states of a store that starts too slowly, and says so', async () => {
+    const { longestSearchMs } = durations.crashPoints;
+    onTestFinished(() => void Object.assign(durations.crashPoints, { longestSearchMs }));
+    Object.assign(durations.crashPoints, { longestSearchMs: 1 });
+    const open = withNemesis(() => logStore('none'), FAULT);
+    const unnamed = async () => ({ ...Object(await open()), crashPointsMs: undefined });
+    const scenarios = ['crash points: writes', 'all nodes crash under load'];
+    const { verdict, omitted } = await checkSystem(unnamed, { scenarios, runs: 0 });
+    const reason = expect.stringMatching(/starts too slowly.*add crash-points to --nemesis/);
+    expect([verdict, omitted]).toMatchObject(['conforms', ['DK-1', 'DK-2', 'DK-3'].map((id) => ({ id, reason }))]);
   });
 });

@@ -4,19 +4,32 @@
  * reads are judged.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { allowanceFor } from '../driver/budget.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { isDynamic, isLazy, toleratedOutages } from '../state/quorum.ts';
 import { FAULT } from './step.ts';
 
-/** strace holds up the syncs and timers of a store, so its budget is stretched by a share and by some time. */
-const LEEWAY = { factor: 1.25, ms: 500 };
-
 /** How old an acknowledged write must be for a state to have to hold it; 0 without a budget. */
 export function graceMs({ budget }: Store, isPowerLoss: boolean): number {
   const { lostMs = 0 } = allowanceFor(budget, budget?.[FAULT] ? FAULT : isPowerLoss ? 'power' : 'crash');
-  return lostMs === 0 ? 0 : LEEWAY.factor * lostMs + LEEWAY.ms;
+  return lostMs === 0 ? 0 : durations.crashPoints.stretchedMs(lostMs);
+}
+
+/** How old an acknowledged write must be for every state to have to hold it. */
+export function longestGraceMs(driver: Store): number {
+  return Math.max(graceMs(driver, promisesPower(driver)), graceMs(driver, false));
+}
+
+/** A store that does not promise to survive a power loss gets only the states that a kill leaves. */
+export function promisesPower({ notPromised }: Store): boolean {
+  return notPromised?.power === undefined;
+}
+
+/** Whether the user has named the fault, and so wants all searches however long they take. */
+export function isThorough({ crashPointsMs }: Store): boolean {
+  return crashPointsMs !== undefined;
 }
 
 /** Whether writes go on while one follower is down. */

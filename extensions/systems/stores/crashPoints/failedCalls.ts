@@ -3,15 +3,24 @@
  * calls. It is then repeated from the same folders for each call, so it has one client and a fixed number of writes.
  */
 
+import { durations } from '../../../host/durations.ts';
 import type { Period } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import { compact, NotRecorded, type Stage, shutDown } from './moments.ts';
+import { longestGraceMs } from './design.ts';
+import { load, outlastBudget } from './load.ts';
+import { compact, RecordingFailed, shutDown } from './moments.ts';
 import type { FailureSearch } from './observations.ts';
+import type { Waited } from './servers.ts';
+import type { Stage } from './stage.ts';
+
+const { pollMs, startMs, loadDeadlineMs, steadyRestMs, nextWriteMs, silenceMs } = durations.crashPoints;
 
 const FIRST_WRITES = 3;
-/** The later writes take no longer than this in the life without a failure. */
-const LATER_MS = 1500;
+/** The later writes of the life without a failure end after so many syncs. */
+const LATER_SYNCS = 400;
+/** So many writes follow even the last call. */
+const LEAST_AFTER_A_FAILURE = 2;
 
 /** Beyond so many writes after a failure, a rotation might repair its damage before the kit has looked. */
 const WRITES_AFTER_A_FAILURE = 8;
@@ -69,62 +78,120 @@ export const plots: Readonly<Record<FailureSearch, Plot>> = {
   },
 };
 
-/** How long the parts of a life have taken without a failure, and how many writes it has had. */
+/** How a life has gone without a failure. */
 export interface Pace extends Marks {
+  /** The time up to the end of its first writes. */
   readonly firstMs: number;
-  readonly laterMs: number;
+  /** The mean time of a write. */
+  readonly writeMs: number;
   readonly writes: number;
 }
 
-/** Writes one after the other until so many are acknowledged in this recording, or a few after a call has failed. */
-function writeUpTo({ servers, writer }: Stage, writes: number, watched: readonly string[], ms: number) {
-  const endMs = performance.now() + ms;
-  let wanted = writes;
-  const hasAll = async (): Promise<boolean> => {
-    while (writer.acknowledged.length < wanted && (await writer.write()) && performance.now() < endMs)
-      if (await servers.ask('hasFailed').catch(() => true))
-        wanted = Math.min(wanted, writer.acknowledged.length + WRITES_AFTER_A_FAILURE);
-    return writer.acknowledged.length >= wanted;
+/** Makes one write. A program may print nothing for a write whose call has failed, so the wait also ends with the failure. */
+async function writeUntilFailure({ servers, writer }: Stage, isOver: () => Promise<boolean>): Promise<boolean> {
+  const answer = writer.write();
+  for (;;) {
+    const outcome = await servers.run.within(pollMs, () => answer);
+    if (outcome.is === 'answered') return outcome.value;
+    if (await isOver()) return false;
+  }
+}
+
+/** Writes one after the other until so many are acknowledged in this recording, or a call has failed. */
+async function writeUpTo(stage: Stage, writes: number, watched: readonly string[], ms: number): Promise<Waited> {
+  const { servers, writer } = stage;
+  const restMs = longestGraceMs(servers.driver) > 0 ? steadyRestMs : 0;
+  let hasEnded = false;
+  const isOver = async (): Promise<boolean> =>
+    hasEnded || writer.acknowledged.length >= writes || (await servers.ask('hasFailed'));
+  const writeAll = async (): Promise<boolean> => {
+    while (!(await isOver())) {
+      if (!(await writeUntilFailure(stage, isOver))) return isOver();
+      if (restMs > 0) await servers.run.sleep(restMs);
+    }
+    return true;
   };
-  return servers.waitForService(hasAll, watched, ms);
+  // The wait tries again beside a try that takes long. That is meant for a write that hangs, and not for many writes.
+  let seen = -1;
+  let latest = Promise.resolve(false);
+  let isWriting = false;
+  const holds = (): Promise<boolean> => {
+    const isAdvancing = isWriting && writer.acknowledged.length > Math.max(seen, 0);
+    seen = writer.acknowledged.length;
+    if (isAdvancing) return latest;
+    isWriting = true;
+    latest = writeAll()
+      .catch(() => false)
+      .finally(() => {
+        isWriting = false;
+      });
+    return latest;
+  };
+  return servers.waitForService(holds, watched, ms).finally(() => {
+    hasEnded = true;
+  });
+}
+
+/**
+ * Sends the writes that may be wrongly acknowledged after a call has failed. It goes on beside those that get no answer,
+ * until enough are acknowledged, the store has ended, or it refuses all or stays silent.
+ */
+async function writeAfterFailure({ servers, writer }: Stage, watched: readonly string[], pace: Pace): Promise<void> {
+  const { driver, run } = servers;
+  const left = Math.max(0, pace.writes - writer.acknowledged.length) + LEAST_AFTER_A_FAILURE;
+  const wanted = writer.acknowledged.length + Math.min(left, WRITES_AFTER_A_FAILURE);
+  const beganMs = Date.now();
+  let refusals = 0;
+  for (let sent = 0; writer.acknowledged.length < wanted; sent += 1) {
+    const isSilent = Date.now() > Math.max(beganMs, writer.acknowledged.at(-1)?.ms ?? 0) + silenceMs(pace.firstMs);
+    // A cluster may refuse writes until it has failed over, and a server until it has started.
+    const hasGivenUp =
+      driver.nodes.length === 1 && writer.acknowledged.length > 0 && refusals >= WRITES_AFTER_A_FAILURE;
+    if (hasGivenUp || (isSilent && sent >= LEAST_AFTER_A_FAILURE) || (await servers.exitAmong(watched))) return;
+    const outcome = await run.within(nextWriteMs(pace.writeMs), writer.write);
+    if (outcome.is !== 'answered' || outcome.value) continue;
+    refusals += 1;
+    await run.sleep(pollMs);
+  }
+  await outlastBudget({ servers, writer });
 }
 
 /**
  * Lives a plot without a failure.
- * @throws NotRecorded
+ * @throws RecordingFailed
  */
 export async function rehearse(stage: Stage, search: FailureSearch): Promise<Pace> {
   const { servers, writer } = stage;
-  const { nodes } = servers.driver;
   const { act, laterWrites } = plots[search];
   const beganMs = Date.now();
   await servers.start();
-  const waited = await writeUpTo(stage, FIRST_WRITES, nodes, 2 * servers.run.settleMs);
-  if (waited.is === 'exited') throw new NotRecorded(`under strace, ${waited.exit.text}`);
+  const waited = await writeUpTo(stage, FIRST_WRITES, servers.driver.nodes, startMs(servers.run.settleMs));
+  if (waited.is === 'exited') throw new RecordingFailed(`under strace, ${waited.exit.text}`);
   if (waited.is === 'late')
-    throw new NotRecorded('the store took no write after its nodes were restarted under strace');
+    throw new RecordingFailed('the store took no write after its nodes were restarted under strace');
   const servingMs = Date.now();
-  await act?.(stage);
+  const writeMs = (servingMs - (writer.acknowledged[0]?.ms ?? servingMs)) / (FIRST_WRITES - 1);
+  const problem = await act?.(stage);
+  if (typeof problem === 'string') throw new RecordingFailed(problem);
   const actedMs = Date.now() + 1;
-  // A compaction may have ended the program that writes, which then takes as long to start as before.
-  const allowedMs = LATER_MS + (act ? servingMs - beganMs : 0);
-  if (laterWrites > 0) await writeUpTo(stage, FIRST_WRITES + laterWrites, nodes, allowedMs);
-  const writes = writer.acknowledged.length;
-  return { servingMs, actedMs, firstMs: servingMs - beganMs, laterMs: Date.now() - actedMs, writes };
+  if (laterWrites > 0) await load(stage, { clients: 1, writes: laterWrites, syncs: LATER_SYNCS });
+  // A store with a budget may make its first calls only when that is about to pass.
+  if (search === 'failed-calls') await outlastBudget(stage);
+  return { servingMs, actedMs, firstMs: servingMs - beganMs, writeMs, writes: writer.acknowledged.length };
 }
 
-/** Lives a plot while a call fails. A store may then stop or stall, and is given only a little more time than it took before. */
+/** Lives a plot while a call fails. */
 export async function perform(stage: Stage, search: FailureSearch, pace: Pace): Promise<void> {
-  const { driver } = stage.servers;
+  const { servers } = stage;
+  const { driver, run } = servers;
   const { act, laterWrites } = plots[search];
   const needed = driver.nodes.filter((node) => driver.nodes.length === 1 || node === asReplicated(driver)?.fixedLeader);
-  const patience = (ms: number): number => 1.5 * ms + 300;
-  await stage.servers.start();
+  await servers.start();
   if (act !== undefined) {
-    if ((await writeUpTo(stage, FIRST_WRITES, needed, 2 * patience(pace.firstMs))).is !== 'done') return;
+    if ((await writeUpTo(stage, FIRST_WRITES, needed, startMs(run.settleMs))).is !== 'done') return;
     await act(stage);
   }
-  const ms = patience(pace.laterMs + (act ? 0 : pace.firstMs));
-  // Two further writes follow even the last call.
-  if (laterWrites > 0) await writeUpTo(stage, pace.writes + 2, needed, ms);
+  if (laterWrites === 0) return;
+  const waited = await writeUpTo(stage, pace.writes + LEAST_AFTER_A_FAILURE, needed, loadDeadlineMs(run.settleMs));
+  if (waited.is === 'done' && (await servers.ask('hasFailed'))) await writeAfterFailure(stage, needed, pace);
 }

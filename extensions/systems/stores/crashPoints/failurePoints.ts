@@ -4,7 +4,7 @@
  */
 
 import { grouped } from '../../../../model/util/lists.ts';
-import { eachFormFirst, formOfText, inTurns, spread } from '../../../../model/util/sampling.ts';
+import { eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
 import {
   type Injection,
   injectionAt,
@@ -14,7 +14,8 @@ import {
   type TraceOptions,
 } from '../../../host/fileSystem/index.ts';
 import type { Choice, Period } from '../driver/crashPoints.ts';
-import type { RecordedDisk } from './clusterStates.ts';
+import { callOf, isIn } from './calls.ts';
+import type { RecordedDisk } from './instant.ts';
 
 /** One call of one program, with one way to fail. */
 export interface FailurePoint {
@@ -66,14 +67,12 @@ function failuresOf({ kind, place }: Operation, cut: number | undefined): readon
   return [failing('ENOSPC', 0, 'path', 'count'), ...inPart, failing('EIO', 1, 'path', 'count')];
 }
 
-const callOf = ({ place, path }: Operation): string => `${place.call} ${formOfText(path)}`;
-
 function pointsOn({ model, role }: RecordedDisk, disk: number, servingMs: number, period: Period) {
   const { operations } = model.recording;
   const cuts = cutsIn(model.recording);
   const known = new Set(operations.filter(({ beganMs }) => period.isNewOnly && beganMs < period.fromMs).map(callOf));
   return operations
-    .filter((each) => period.fromMs <= each.beganMs && each.beganMs < period.toMs && !known.has(callOf(each)))
+    .filter((each) => isIn(period, each) && !known.has(callOf(each)))
     .flatMap((operation) => {
       const isEarly = operation.beganMs < servingMs;
       const phase = isEarly ? 'at the start' : 'during writes';

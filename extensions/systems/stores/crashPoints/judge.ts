@@ -5,6 +5,7 @@
  * - What may be a matter of time or of a busy port must happen again, on the state built anew and with more time.
  * - A store that answers no read must still do so on the folders with which the search began. Otherwise the cause is
  *   its client, which has seen a later state. If the client is known to refuse such stores, silence never counts.
+ * - A store that takes no write must take one on the folders with which the search began.
  * - Without the leader, the followers must show all writes after a mere kill. If the leader is fixed, a lacking id
  *   must also be in their files after that kill, and not after the power loss.
  */
@@ -15,25 +16,28 @@ import { makeFolders } from '../../../../adapters/folders.ts';
 import { scratchBeside } from '../../../../fixtures/files.ts';
 import { formOfText } from '../../../../model/util/sampling.ts';
 import { statesFolder } from '../../../../reports/cases/histories.ts';
+import { durations } from '../../../host/durations.ts';
 import type { Built, StateChoice } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { FailedState } from '../driver/library.ts';
 import { Data } from '../state/data.ts';
 import { someOf } from '../state/dataset.ts';
+import { keys } from '../workloads/keys.ts';
 import { mayNeedOperator } from './design.ts';
 import { remembers } from './memory.ts';
-import type { Stage } from './moments.ts';
-import { isNote, type Outcome, observed, propertyOf } from './observations.ts';
-import { acknowledgedBy, type Recorded } from './recorder.ts';
+import { isNote, isOutage, type Outcome, observed, propertyOf } from './observations.ts';
+import { NOTHING_OWED, type Owed, owedKeys } from './owed.ts';
+import { owedBy, type Recorded, type Recorder } from './recorder.ts';
 import { ClientRemembers } from './servers.ts';
+import type { Stage } from './stage.ts';
 import type { SearchOptions } from './step.ts';
-import { tryState } from './trial.ts';
+import { takeWrites, tryState } from './trial.ts';
 
 /** A state, with what the store made of it. */
 interface Tried {
   readonly choice: StateChoice;
   readonly built: Built;
-  readonly acknowledged: readonly string[];
+  readonly owed: Owed;
   readonly outcome: Outcome;
   readonly hasFailedCall: boolean;
 }
@@ -45,8 +49,20 @@ export class Findings {
   hasNote = false;
   /** The longest that a state has taken on which the store has kept its writes. */
   slowestMs: number | undefined;
-  /** Whether a state has broken DK-3. The search goes on for worse, and spends no time on further such states. */
-  hasRefusedGap = false;
+  /** The sorts of failure that were confirmed. The search goes on for others, and spends no time on further such states. */
+  readonly known = new Set<string>();
+}
+
+/** What makes two failures alike. A failed call may be blamed only for what a kill shows, or only for what a power loss does. */
+function sortOf({ built, outcome, hasFailedCall }: Omit<Tried, 'choice' | 'owed'>): string {
+  const property = propertyOf({ hasFailedCall, hasLostPage: built.hasLostPage, outcome });
+  return `${property} ${outcome.is} ${hasFailedCall && built.isPowerLoss}`;
+}
+
+function symptomOf({ is, items = [] }: Outcome): FailedState['symptom'] {
+  if (is === 'lost') return items.some((item) => /^w\d+$/.test(item)) ? 'lost' : 'stale';
+  if (is === 'garbled' || is === 'invented') return 'garbled';
+  return is === 'unwritable' ? is : 'unreadable';
 }
 
 /** The judge of one recording. */
@@ -54,11 +70,13 @@ export class Judge {
   /** Says which changes the states lack; undefined if they lack none. */
   readonly #mappings: string | undefined;
 
+  /** @param earlierCrash for a follow-up, the crash on whose state it began. */
   constructor(
     private readonly stage: Stage,
     private readonly options: SearchOptions,
     private readonly recorded: Recorded,
     private readonly findings: Findings,
+    private readonly earlierCrash?: string,
   ) {
     const files = [...new Set(recorded.mapped.map(formOfText))];
     this.#mappings =
@@ -74,40 +92,87 @@ export class Judge {
    * @throws ClientRemembers
    */
   async judge(choice: StateChoice, failedForm?: string): Promise<{ form: string; outcome: Outcome } | undefined> {
-    const { ask, driver, run } = this.stage.servers;
+    const { ask, driver } = this.stage.servers;
     // One note is enough, and each would cost the wait for a store that does not serve.
-    if (this.findings.hasNote && acknowledgedBy(driver, this.recorded, await ask('build', choice)).length === 0)
+    if (this.findings.hasNote && owedBy(driver, this.recorded, await ask('build', choice)).ids.length === 0)
       return undefined;
     const first = await this.#tryFirst(choice);
-    if (this.findings.hasRefusedGap && this.#brokenBy(first) === 'DK-3')
-      return { form: failedForm ?? first.built.form, outcome: first.outcome };
+    const form = failedForm ?? first.built.form;
+    if (this.#isKnown(first)) return { form, outcome: first.outcome };
     const tried = this.#brokenBy(first) === undefined ? first : await this.#confirm(first);
     if (tried === undefined) return undefined;
-    const { built, acknowledged, outcome, hasFailedCall } = tried;
+    await this.#record(tried, form);
+    if (tried.outcome.is !== 'kept' && !this.findings.hasNote) this.findings.known.add(sortOf(first));
+    return { form, outcome: tried.outcome };
+  }
+
+  /**
+   * Has the store take writes on a state on which it has served, and judges the crashes after them. Says whether it has.
+   * @throws ClientRemembers
+   */
+  async followUp(nth: number, recorder: Recorder): Promise<boolean> {
+    const { ask, driver, run } = this.stage.servers;
+    const choice = { nth };
+    const attempt = async (patienceMs: number) => {
+      const { built, outcome, recorded } = await recorder.followUp(this.recorded, nth, patienceMs);
+      const owed = owedBy(driver, this.recorded, built);
+      return { choice, built, owed, outcome, hasFailedCall: false, recorded };
+    };
+    const first = await attempt(this.#patienceMs);
+    if (this.#isKnown(first)) return false;
+    const isSettled = this.#brokenBy(first) === undefined || this.#excuseFor(first) !== undefined;
+    const tried = isSettled ? first : await attempt(durations.crashPoints.startMs(run.settleMs));
+    if (tried.outcome.is !== 'kept') {
+      const excuse = this.#excuseFor(tried) ?? (isSettled ? undefined : await this.#excuseForNoWrite());
+      if (excuse === undefined) await this.#record(tried, tried.built.form);
+      else this.#leaveUnjudged(excuse);
+      return false;
+    }
+    const { text } = await ask('explain', choice);
+    const judge = new Judge(this.stage, this.options, tried.recorded, this.findings, text);
+    for (let later = 0; later < tried.recorded.states; later += 1) await judge.judge({ nth: later, isFollowUp: true });
+    return true;
+  }
+
+  async #excuseForNoWrite(): Promise<string | undefined> {
+    const { servers, writer } = this.stage;
+    await servers.ask('restore');
+    writer.beginRecording();
+    const { is } = await takeWrites(this.stage, servers.run.settleMs);
+    await servers.stop();
+    return is === 'kept' ? undefined : 'at times the store took no write, also on folders that had seen no crash';
+  }
+
+  /** One that is not checked is no finding, and is counted each time. */
+  #isKnown(tried: Tried): boolean {
+    return this.#brokenBy(tried) !== undefined && this.findings.known.has(sortOf(tried));
+  }
+
+  async #record(tried: Tried, form: string): Promise<void> {
+    const { built, owed, outcome, hasFailedCall } = tried;
     const { search, pick, isStrict } = this.options;
-    const form = failedForm ?? first.built.form;
     const trial = {
       search,
       form,
-      acknowledged: acknowledged.length,
+      acknowledged: owed.ids.length,
       hasLostPage: built.hasLostPage,
       hasFailedCall,
+      ...(this.earlierCrash !== undefined && { isAfterRestart: true }),
       outcome,
     };
     const details = outcome.is === 'kept' ? {} : { ...(await this.#explain(tried)), pick, isStrict };
     if (outcome.is === 'kept' && outcome.text !== undefined) this.findings.limits.add(outcome.text);
     this.findings.hasNote ||= isNote(trial);
-    this.findings.hasRefusedGap ||= this.#brokenBy(tried) === 'DK-3';
-    const folder = await this.#keep(tried);
-    observed.trial.record(run, { ...trial, ...details, ...(folder !== undefined && { folder }) });
-    return { form, outcome };
+    const folder = this.#isKnown(tried) ? undefined : await this.#keep(tried);
+    if (outcome.is !== 'kept' && !isNote(trial)) this.findings.known.add(sortOf(tried));
+    observed.trial.record(this.stage.servers.run, { ...trial, ...details, ...(folder !== undefined && { folder }) });
   }
 
   /** A store that is only slow would pass for one that does not serve, and where that is waived, its losses would go unseen. */
   async #tryFirst(choice: StateChoice): Promise<Tried> {
     const { findings } = this;
     const beganMs = performance.now();
-    const tried = await this.#try(choice, this.#patienceMs);
+    const tried = await this.#try(choice, this.#patienceMs, true);
     if (tried.outcome.is === 'kept')
       findings.slowestMs = Math.max(findings.slowestMs ?? 0, performance.now() - beganMs);
     return tried;
@@ -115,17 +180,27 @@ export class Judge {
 
   get #patienceMs(): number {
     const { settleMs } = this.stage.servers.run;
-    return Math.min(settleMs, Math.max(settleMs / 5, 3 * (this.findings.slowestMs ?? settleMs)));
+    return Math.min(
+      settleMs,
+      Math.max(durations.crashPoints.firstTryMs(settleMs), 3 * (this.findings.slowestMs ?? settleMs)),
+    );
   }
 
-  async #try(choice: StateChoice, patienceMs: number): Promise<Tried> {
+  async #try(choice: StateChoice, patienceMs: number, isFirst = false): Promise<Tried> {
     const { servers, writer } = this.stage;
-    const { ids } = servers.run.view(Data);
+    const { sets } = servers.run.view(Data);
     const built = await servers.ask('build', choice);
-    const acknowledged = acknowledgedBy(servers.driver, this.recorded, built);
-    const wasSent = (id: string): boolean => writer.hasSent(id) || ids.writeOf(id) !== undefined;
-    const outcome = await tryState(this.stage, { acknowledged, wasSent, absent: built.absent, patienceMs });
-    return { choice, built, acknowledged, outcome, hasFailedCall: this.recorded.failures.length > 0 };
+    const owed = owedBy(servers.driver, this.recorded, built);
+    const hasFailedCall = this.recorded.failures.length > 0;
+    const outcome = await tryState(this.stage, {
+      owed,
+      wasSent: (item) => writer.hasSent(item) || sets.some((set) => set.writeOf(item) !== undefined),
+      absent: built.absent,
+      patienceMs,
+      isServerless: this.recorded.isServerless,
+      isLossKnown: isFirst && this.findings.known.has(sortOf({ built, hasFailedCall, outcome: { is: 'lost' } })),
+    });
+    return { choice, built, owed, outcome, hasFailedCall };
   }
 
   /** Gives what is left of a failure after the controls, or undefined if it proves nothing. */
@@ -136,13 +211,18 @@ export class Judge {
     if (excuse !== undefined) return this.#leaveUnjudged(excuse);
     const isLacking = outcome.is === 'lost' || outcome.is === 'garbled';
     const isCertain = outcome.is === 'invented' || (isLacking && !this.#mayLag(built));
-    const again = isCertain ? first : await this.#try(choice, built.absent === undefined ? settleMs : settleMs / 2);
+    const again = isCertain
+      ? first
+      : await this.#try(
+          choice,
+          built.absent === undefined ? settleMs : durations.crashPoints.withoutLeaderMs(settleMs),
+        );
     const excuseAgain = this.#excuseFor(again);
     if (excuseAgain !== undefined) return this.#leaveUnjudged(excuseAgain);
     if (again.outcome.is === 'kept') return again;
     if (again.outcome.is === 'silent') await this.#expectServiceAsBefore(again.outcome);
     if (built.absent === undefined)
-      return isCertain && built.isPowerLoss ? this.#blame(await this.#simplest(again)) : again;
+      return this.#blame(isCertain && built.isPowerLoss ? await this.#simplest(again) : again);
     if (await this.#isDueToPowerLoss(again, built.absent)) return again;
     return this.#leaveUnjudged(
       'at some instants the followers alone showed fewer writes than their disks may have held',
@@ -156,7 +236,7 @@ export class Judge {
     if (remembers(this.stage.servers)) throw new ClientRemembers(run, silence.text);
     await ask('restore');
     const { is, text } = await tryState(this.stage, {
-      acknowledged: [],
+      owed: NOTHING_OWED,
       wasSent: () => true,
       patienceMs: run.settleMs,
     });
@@ -168,7 +248,7 @@ export class Judge {
     const { ask, driver, run } = this.stage.servers;
     const { items = [] } = outcome;
     const afterLoss = await ask('copiesOf', items, leader);
-    const killed = await this.#try({ ...choice, rule: 'nothing' }, run.settleMs / 2);
+    const killed = await this.#try({ ...choice, rule: 'nothing' }, durations.crashPoints.withoutLeaderMs(run.settleMs));
     if (killed.outcome.is !== 'kept') return false;
     const { fixedLeader, quorum = 1 } = asReplicated(driver) ?? {};
     if (fixedLeader === undefined || outcome.is !== 'lost') return true;
@@ -180,16 +260,16 @@ export class Judge {
    * A driver's `start` is made for a node with its old data. On a disk that is still being filled, the node may
    * refuse to start or begin a cluster of its own. It only must not take a part of its copy for the whole.
    */
-  #excuseFor({ built, acknowledged, outcome }: Tried): string | undefined {
+  #excuseFor({ built, owed, outcome }: Tried): string | undefined {
     const { is, items = [] } = outcome;
     const { replaced } = this.recorded;
-    const hasPart = (is === 'lost' || is === 'garbled' || is === 'behind') && items.length < acknowledged.length;
+    const hasPart = (is === 'lost' || is === 'garbled' || is === 'behind') && items.length < owed.ids.length;
     if (replaced !== undefined && built.untilMs <= replaced.filledMs && !hasPart && is !== 'invented' && is !== 'kept')
       return `${replaced.node} did not recover from some crashes before it had its copy, which an operator would make again`;
     // The error of such a client may be that of the node which is down, and then hides its refusal.
     if (is === 'silent' && built.absent !== undefined && remembers(this.stage.servers))
       return 'on some states without the leader no read was answered, which may be due to the client';
-    if ((is === 'silent' || is === 'refused') && mayNeedOperator(this.stage.servers.driver))
+    if (isOutage(outcome) && mayNeedOperator(this.stage.servers.driver))
       return 'on some states the nodes did not form a quorum by themselves, which a dynamic quorum need not';
     return undefined;
   }
@@ -211,8 +291,8 @@ export class Judge {
   /** A store that loses writes at any power loss does so after a failed call too, which is then not the cause. */
   async #blame(tried: Tried): Promise<Tried> {
     if (!tried.hasFailedCall || !tried.built.isPowerLoss) return tried;
-    const { outcome } = await this.#try({ ...tried.choice, ifSynced: true }, this.#patienceMs);
-    return { ...tried, hasFailedCall: outcome.is !== tried.outcome.is };
+    const { built, outcome } = await this.#try({ ...tried.choice, ifSynced: true }, this.#patienceMs);
+    return outcome.is === tried.outcome.is ? { ...tried, built, hasFailedCall: false } : tried;
   }
 
   /** The property that a state breaks, if that is checked. */
@@ -230,26 +310,28 @@ export class Judge {
   async #explain({ choice }: Tried) {
     const { text, rule, operations } = await this.stage.servers.ask('explain', choice);
     const [failure] = this.recorded.failures;
+    const restart = this.earlierCrash && `${this.earlierCrash}; the store was started again to take writes`;
+    const earlier = restart ?? failure;
     return {
-      crash: failure === undefined || text.includes(failure) ? text : `${failure}; later, ${text}`,
+      crash: earlier === undefined || text.includes(earlier) ? text : `${earlier}; later, ${text}`,
       rule: this.#mappings === undefined ? rule : `${rule}; ${this.#mappings}`,
       operations,
     };
   }
 
-  #failureOf({
-    built,
-    acknowledged,
-    outcome,
-    hasFailedCall,
-  }: Tried): Omit<FailedState, 'crash' | 'rule' | 'operations'> {
+  #failureOf({ built, owed, outcome, hasFailedCall }: Tried): Omit<FailedState, 'crash' | 'rule' | 'operations'> {
     const { is, items = [] } = outcome;
     return {
       search: this.options.search,
       isPowerLoss: built.isPowerLoss,
       failedCall: hasFailedCall ? this.recorded.failures[0] : undefined,
-      symptom: is === 'lost' ? is : is === 'garbled' || is === 'invented' ? 'garbled' : 'unreadable',
-      written: [...new Set([...acknowledged, ...(is === 'garbled' ? items : [])])],
+      isAfterRestart: this.earlierCrash !== undefined,
+      symptom: symptomOf(outcome),
+      written: [...new Set([...owed.ids, ...(is === 'garbled' ? items : [])])],
+      keys: owedKeys(owed, keys).map(({ due: { key }, allowed }) => ({
+        key,
+        values: allowed.map(({ item }) => item?.slice(key.length + 1) ?? ''),
+      })),
       invented: is === 'invented' ? items : [],
     };
   }
@@ -266,7 +348,7 @@ export class Judge {
     const folder = join(reportFolder, statesFolder, `${property}-${new Date().toISOString().replace(/[-:]/g, '')}`);
     try {
       await servers.ask('build', tried.choice);
-      await servers.ask('keep', join(scratch, 'state'), [crash, rule], tried.acknowledged, tried.built.absent);
+      await servers.ask('keep', join(scratch, 'state'), [crash, rule], tried.owed.ids, tried.built.absent);
       await servers.driver.addProof?.(join(scratch, 'state'), { ...explanation, ...this.#failureOf(tried) });
       makeFolders(dirname(folder));
       renameSync(join(scratch, 'state'), folder);

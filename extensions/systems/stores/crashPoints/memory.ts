@@ -7,6 +7,7 @@
  */
 
 import { formOfText } from '../../../../model/util/sampling.ts';
+import { durations } from '../../../host/durations.ts';
 import { type Run, withCauses } from '../../history/run.ts';
 import { ClientRemembers, type Servers } from './servers.ts';
 
@@ -30,7 +31,7 @@ export const remembers = ({ run }: Servers): boolean => refusals.has(run);
 
 /** Gives the error with which the client refuses the running nodes. Undefined if they serve, end or fail otherwise. */
 async function refusalOf(servers: Servers, nodes: readonly string[], { form, startMs }: Refusal, ms: number) {
-  const leastMs = performance.now() + 1.5 * startMs;
+  const leastMs = performance.now() + durations.crashPoints.refusalMs(startMs);
   let refused: string | undefined;
   const isDecided = async (): Promise<boolean> => {
     try {
@@ -42,7 +43,7 @@ async function refusalOf(servers: Servers, nodes: readonly string[], { form, sta
       return true;
     }
   };
-  await servers.waitUntil(isDecided, nodes, Math.max(ms, 2 * startMs));
+  await servers.waitUntil(isDecided, nodes, Math.max(ms, durations.crashPoints.refusalDeadlineMs(startMs)));
   return refused;
 }
 
@@ -74,7 +75,12 @@ export async function startAccepted(
  */
 export async function catchUpWithClient(servers: Servers, refusal = refusals.get(servers.run)): Promise<void> {
   if (refusal === undefined) return;
-  const wasRefused = await startAccepted(servers, servers.driver.nodes, 2 * servers.run.settleMs, refusal);
+  const wasRefused = await startAccepted(
+    servers,
+    servers.driver.nodes,
+    durations.crashPoints.startMs(servers.run.settleMs),
+    refusal,
+  );
   await servers.stop();
   if (wasRefused) refusals.set(servers.run, refusal);
 }

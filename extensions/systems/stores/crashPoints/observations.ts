@@ -4,17 +4,7 @@
  * recorded, since the store is set back between the states.
  */
 
-import {
-  type Fitting,
-  flag,
-  natural,
-  oneOf,
-  open,
-  optional,
-  record,
-  texts,
-  words,
-} from '../../../../model/util/schema.ts';
+import { flag, natural, oneOf, open, optional, texts, words } from '../../../../model/util/schema.ts';
 import { observation } from '../../history/observation.ts';
 
 /** What the store is doing while it is recorded. */
@@ -61,8 +51,9 @@ export interface Outcome {
    * `lost`: a read lacks acknowledged ids or their values. `garbled`: it has other values. `behind`: one node never
    * gets them. `invented`: a read has what nobody wrote.
    * `refused`: a server ended, also when it was started again. `silent`: no read was answered.
+   * `unwritable`: it answers reads, but acknowledges no write.
    */
-  readonly is: 'kept' | 'lost' | 'garbled' | 'behind' | 'invented' | 'refused' | 'silent';
+  readonly is: 'kept' | 'lost' | 'garbled' | 'behind' | 'invented' | 'refused' | 'silent' | 'unwritable';
   readonly node?: string;
   /** What is lacking, garbled or invented. */
   readonly items?: readonly string[];
@@ -79,6 +70,8 @@ export interface Trial {
   readonly hasLostPage: boolean;
   /** Whether a call has failed before the crash, and the outcome is not known to be the same without that. */
   readonly hasFailedCall: boolean;
+  /** Whether the store had been started on the state of an earlier crash, and had taken writes. */
+  readonly isAfterRestart?: boolean;
   readonly outcome: Outcome;
   /** The others are only in a trial that has failed. */
   readonly crash?: string;
@@ -97,8 +90,9 @@ const trial = open<Trial>({
   acknowledged: natural,
   hasLostPage: flag,
   hasFailedCall: flag,
+  isAfterRestart: optional(flag),
   outcome: open<Outcome>({
-    is: oneOf(['kept', 'lost', 'garbled', 'behind', 'invented', 'refused', 'silent']),
+    is: oneOf(['kept', 'lost', 'garbled', 'behind', 'invented', 'refused', 'silent', 'unwritable']),
     node: optional(words),
     items: optional(texts),
     text: optional(words),
@@ -111,36 +105,67 @@ const trial = open<Trial>({
   isStrict: optional(flag),
 });
 
-const searched = record({
-  search: oneOf(searches),
+/** The sum of one step. */
+export interface Searched {
+  readonly search: Search;
   /** The file operations of the recording; for failed calls, those of the clean one. */
+  readonly operations: number;
+  readonly acknowledged: number;
+  /** The states, or the pairs of a call and an error, that there were. */
+  readonly points: number;
+  readonly forms: number;
+  readonly withLostPage: number;
+  /** How many of those were tried and judged. */
+  readonly tried: number;
+  readonly formsTried: number;
+  /** On how many states the store has also taken writes. */
+  readonly followed?: number;
+  /** What the search could not see. */
+  readonly limits: readonly string[];
+  /** Why the search does not count, with the option that would make it. */
+  readonly lacking?: string;
+}
+
+const searched = open<Searched>({
+  search: oneOf(searches),
   operations: natural,
   acknowledged: natural,
-  /** The states, or the pairs of a call and an error, that there were. */
   points: natural,
   forms: natural,
   withLostPage: natural,
-  /** How many of those were tried and judged. */
   tried: natural,
   formsTried: natural,
-  /** What the search could not see. */
+  followed: optional(natural),
   limits: texts,
+  lacking: optional(words),
 });
 
-/** The sum of one step. */
-export type Searched = Fitting<typeof searched>;
+/** A search that has given up, and claims nothing. */
+interface Unseen {
+  readonly search: Search;
+  readonly reason: string;
+  /** The store and the machine would have allowed the search. */
+  readonly isFailure?: boolean;
+}
+
+const unseen = open<Unseen>({ search: oneOf(searches), reason: words, isFailure: optional(flag) });
 
 /** The events of crash points. */
 export const observed = {
   trial: observation('crash state', trial, ({ crash, form }) => `the store is started on a state: ${crash ?? form}`),
   searched: observation('crash search', searched),
-  /** The search gives up, and claims nothing. */
-  unseen: observation(
-    'crash points unseen',
-    record({ search: oneOf(searches), reason: words }),
-    ({ reason }) => reason,
-  ),
+  unseen: observation('crash points unseen', unseen, ({ reason }) => reason),
 };
+
+/** Whether the promises of the fault are checked only if this search has run. */
+export function isRequired(search: Search): boolean {
+  return search === 'writes' || search === 'failed-calls';
+}
+
+/** Whether the store is out of service, so that nothing is known of its data. */
+export function isOutage({ is }: Outcome): boolean {
+  return is === 'refused' || is === 'silent' || is === 'unwritable';
+}
 
 /** The property that a trial breaks, if it breaks one. */
 export function propertyOf({
@@ -149,11 +174,13 @@ export function propertyOf({
   outcome,
 }: Pick<Trial, 'hasFailedCall' | 'hasLostPage' | 'outcome'>) {
   if (outcome.is === 'kept') return undefined;
-  if (outcome.is !== 'refused' && outcome.is !== 'silent') return hasFailedCall ? 'DK-4' : 'DK-1';
-  return hasLostPage ? 'DK-3' : 'DK-2';
+  if (!isOutage(outcome)) return hasFailedCall ? 'DK-4' : 'DK-1';
+  // A store that has gone on after a failed sync has made the gap itself, which no waiver of DK-3 excuses.
+  if (hasLostPage) return hasFailedCall ? 'DK-4' : 'DK-3';
+  return 'DK-2';
 }
 
 /** A new store that does not start has lost nothing, and an operator begins again with empty folders. That decides no verdict. */
 export function isNote({ search, acknowledged, outcome }: Pick<Trial, 'search' | 'acknowledged' | 'outcome'>): boolean {
-  return search === 'first-start' && acknowledged === 0 && (outcome.is === 'refused' || outcome.is === 'silent');
+  return search === 'first-start' && acknowledged === 0 && isOutage(outcome);
 }

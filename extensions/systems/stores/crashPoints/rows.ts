@@ -20,7 +20,7 @@ function lostCell({ is, items = [] }: Outcome, mayLose: boolean): Cell {
   const beyond = mayLose ? ' beyond the budget' : '';
   if (is === 'refused' || is === 'silent') return { text: 'unknown: nothing can be read', harm: UNREADABLE };
   if (is === 'invented') return { text: 'unknown: a read is garbled', harm: UNREADABLE };
-  if (is === 'kept' || is === 'behind') return { text: `none${beyond}`, harm: 0 };
+  if (is === 'kept' || is === 'behind' || is === 'unwritable') return { text: `none${beyond}`, harm: 0 };
   const text = `${figure(count)}${is === 'garbled' ? ' garbled' : ''}${beyond}`;
   return { text, harm: count, writes: { atLeast: count } };
 }
@@ -28,6 +28,7 @@ function lostCell({ is, items = [] }: Outcome, mayLose: boolean): Cell {
 function recoveryCell({ is, node }: Outcome): Cell {
   if (is === 'refused') return { text: 'never: a server does not start', harm: NEVER + 2 };
   if (is === 'silent') return { text: 'never: the store does not serve', harm: NEVER + 1 };
+  if (is === 'unwritable') return { text: 'never: the store takes no write', harm: NEVER + 1 };
   return is === 'behind' ? { text: `${node} does not catch up`, harm: NEVER } : { text: 'at the next start', harm: 0 };
 }
 

@@ -5,39 +5,55 @@
  * 1. The nodes are stopped, and their folders are saved.
  * 2. They are started under strace and live through one moment (`moments.ts`), with writes of the search's own.
  * 3. State after state is built in the folders. The store is started on it, read, and stopped (`judge.ts`).
- * 4. The saved folders are put back.
+ * 4. On some of the states it must also take writes, and keep them through a power loss (`followUps.ts`).
+ * 5. The saved folders are put back.
  *
  * To fail calls, steps 2 and 3 are repeated from the saved folders, each time with another call failing.
+ *
+ * One state or call of each form is required, however long that takes. Only a default run leaves a search out if the
+ * store starts too slowly for that.
  */
 
+import { amount } from '../../../../reports/cases/figures.ts';
+import { durations } from '../../../host/durations.ts';
 import { type Run, seconds, withCauses } from '../../history/run.ts';
+import { adviceFor } from '../../scenarios/advice.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
-import { graceMs, restartsUnaided } from './design.ts';
+import { isThorough, longestGraceMs, restartsUnaided } from './design.ts';
 import { type Pace, perform, plots, rehearse } from './failedCalls.ts';
 import { Findings, Judge } from './judge.ts';
 import { catchUpWithClient, RESTARTED_FOR_CLIENT, remembers } from './memory.ts';
-import { NotRecorded, type Stage } from './moments.ts';
-import { type FailureSearch, failsCalls, type Moment, observed, type Searched } from './observations.ts';
-import { acknowledgedBy, MappingsFound, type Recorded, Recorder } from './recorder.ts';
+import { NotRecorded, RecordingFailed } from './moments.ts';
+import { type FailureSearch, failsCalls, type Moment, type Outcome, observed, type Searched } from './observations.ts';
+import { NOTHING_OWED } from './owed.ts';
+import { MappingsFound, owedBy, type Recorded, Recorder } from './recorder.ts';
 import { ClientRemembers, Servers, Unjudgeable } from './servers.ts';
-import type { SearchOptions } from './step.ts';
+import type { Stage } from './stage.ts';
+import { FAULT, type SearchOptions } from './step.ts';
 import { Writer } from './writer.ts';
 
-/** So many states are tried beside the suspects, however slow the store is. */
-const LEAST_STATES = 3;
-/** Threads share their calls anew in each run, so a call may be missed. So many are aimed at until one is hit. */
-const MOST_MISSES = 20;
-/** A search takes up to so many times its time, if it can then try each form once. */
-const OVERTIME = 6;
+/** So many states are tried beside the suspects before a default run judges the pace of the store. */
+const FIRST_STATES = 3;
+/** Where the fault is named, a recording with few forms gets further states or calls of each, up to so many in all. */
+const LEAST = { states: 40, calls: 12 };
+/** Threads share their calls anew in each run, so a call may be missed. A form is given up after so many misses. */
+const MOST_MISSES = 3;
+/** A follow-up starts the store about so many times. */
+const STARTS_PER_FOLLOW_UP = 3;
 /** Among so many states, one is chosen from which a recovery is recorded. */
 const STATES_TO_RECOVER_FROM = 20;
 
 /** What there was to try. */
-type Extent = Pick<Searched, 'operations' | 'acknowledged' | 'points' | 'forms' | 'withLostPage'>;
+type Extent = Pick<Searched, 'operations' | 'acknowledged' | 'points' | 'forms' | 'withLostPage' | 'lacking'>;
 
 function extentOf({ operations, acknowledged, states, forms, withLostPage }: Recorded): Extent {
-  return { operations, acknowledged: acknowledged.length, points: states, forms, withLostPage };
+  return { operations, acknowledged, points: states, forms, withLostPage };
+}
+
+/** The least `crashPointsMs` of 1 asks for no further state. */
+function hasTimeUntil(endMs: number): boolean {
+  return performance.now() + 1 < endMs;
 }
 
 class CrashSearch {
@@ -45,6 +61,9 @@ class CrashSearch {
   readonly #findings = new Findings();
   readonly #formsTried = new Set<string>();
   #tried = 0;
+  #followed = 0;
+  /** Whether the kit has aimed at a call. It cannot fail the sync of a mapped file. */
+  #hasAimed = false;
 
   constructor(
     private readonly stage: Stage,
@@ -55,37 +74,40 @@ class CrashSearch {
 
   async play(): Promise<void> {
     const { servers, writer } = this.stage;
-    const { search } = this.options;
+    const { search, isKillOnly } = this.options;
+    const { limits } = this.#findings;
     const obstacle = await servers.ask('save');
-    if (obstacle !== undefined) return this.#giveUp(obstacle);
-    const grace = graceMs(servers.driver, true);
-    if (grace > 0)
-      this.#findings.limits.add(`by the budget, a power loss could take the writes of its last ${seconds(grace)}`);
-    const sentBefore = writer.sent.length;
+    if (obstacle !== undefined) return this.#giveUp(new NotRecorded(obstacle));
+    const grace = longestGraceMs(servers.driver);
+    if (grace > 0) limits.add(`by the budget, a crash could take the writes of its last ${seconds(grace)}`);
+    if (isKillOnly) limits.add('only kills were tried, since the store does not promise to survive a power loss');
+    const sentBefore = writer.calls.length;
     try {
       const extent = await this.#search();
-      if (remembers(servers)) this.#findings.limits.add(RESTARTED_FOR_CLIENT);
-      const tried = { tried: this.#tried, formsTried: this.#formsTried.size, limits: [...this.#findings.limits] };
-      observed.searched.record(servers.run, { search, ...extent, ...tried });
+      if (remembers(servers)) limits.add(RESTARTED_FOR_CLIENT);
+      const tried = { tried: this.#tried, formsTried: this.#formsTried.size, followed: this.#followed };
+      observed.searched.record(servers.run, { search, ...extent, ...tried, limits: [...limits] });
     } catch (error) {
       if (!(error instanceof NotRecorded)) throw error;
-      this.#giveUp(error.message);
+      this.#giveUp(error);
       await servers.stop();
     }
     // To the other checks, a write that may yet show in the store is one that was never answered.
-    const mayShow = this.#recorder.hasLocatedData ? writer.pending : writer.sent.slice(sentBefore);
-    for (const id of mayShow) servers.run.record({ type: 'call', method: 'write', args: [id] });
+    const mayShow = this.#recorder.hasLocatedData ? writer.pending : writer.calls.slice(sentBefore);
+    for (const call of mayShow) servers.run.record({ type: 'call', ...call });
     writer.pending.clear();
     await servers.ask('end');
     await catchUpWithClient(servers);
   }
 
-  /** Unless the step is optional, the run then goes on without the fault, or has no verdict if the user has named it. */
-  #giveUp(reason: string): void {
-    const { run } = this.stage.servers;
-    const { search, isOptional } = this.options;
-    if (!isOptional) throw new Unjudgeable(run, reason);
-    observed.unseen.record(run, { search, reason });
+  /** A replay, or a user who has named the fault, gets no verdict on a store that does not allow a required search. */
+  #giveUp(error: NotRecorded): void {
+    const { driver, run } = this.stage.servers;
+    const { search, isOptional, form } = this.options;
+    const isFailure = error instanceof RecordingFailed;
+    if (form !== undefined || (!isOptional && !isFailure && isThorough(driver)))
+      throw new Unjudgeable(run, error.message);
+    observed.unseen.record(run, { search, reason: error.message, ...(isFailure && { isFailure }) });
   }
 
   async #search(): Promise<Extent> {
@@ -100,31 +122,68 @@ class CrashSearch {
     }
   }
 
-  /**
-   * Gives the test of whether there is time for a further point.
-   * @param firstRound how many points have one of each form among them.
-   */
-  #clock(firstRound: number): (done: number) => boolean {
-    const beganMs = performance.now();
-    const { ms } = this.options;
-    return (done) => {
-      const spentMs = performance.now() - beganMs;
-      return spentMs <= ms || (done < firstRound && (spentMs * firstRound) / done <= OVERTIME * ms);
-    };
+  /** Why a default run leaves out the rest of a search, if the pace since `beganMs` says so. */
+  #reasonToLeave(beganMs: number, done: number, all: number, forms: number): string | undefined {
+    const { sample, form } = this.options;
+    if (isThorough(this.stage.servers.driver) || sample !== undefined || form !== undefined) return undefined;
+    const neededMs = ((performance.now() - beganMs) * all) / done;
+    if (neededMs <= durations.crashPoints.longestSearchMs) return undefined;
+    const needed = `its ${amount(forms, 'form')} would take about ${amount(Math.round(neededMs / 60_000), 'minute')}`;
+    return `the store starts too slowly for a default run to try each crash state and failed call (${needed}); add ${FAULT} to --nemesis`;
+  }
+
+  /** A replay looks for one finding, and not for all. */
+  get #isReplayed(): boolean {
+    return this.options.form !== undefined && this.stage.servers.run.isFailing;
   }
 
   async #crashDuring(moment: Moment): Promise<Extent> {
     if (moment === 'recovery') await this.#beginAfterPowerLoss();
     if (moment === 'first-start') await this.#beginAnew();
     const recorded = await this.#recorder.record(moment);
+    const lacking = (await this.#tryStates(recorded)) ?? (await this.#lackOfCompaction(recorded));
+    return { ...extentOf(recorded), ...(lacking !== undefined && { lacking }) };
+  }
+
+  /** Gives the reason if it has left required states out. */
+  async #tryStates(recorded: Recorded): Promise<string | undefined> {
+    const { states, suspects, wanted, firstRound, forms } = recorded;
+    const { sample, ms } = this.options;
+    const least = isThorough(this.stage.servers.driver) ? LEAST.states : 0;
+    const required = Math.min(states, sample === undefined ? Math.max(firstRound, least) : wanted + sample);
+    // Each restart for such a client would end the recording of a follow-up.
+    const toFollow = remembers(this.stage.servers) ? [] : recorded.toFollow.slice(0, sample && sample / 2);
     const judge = this.#judgeOf(recorded);
-    const hasTime = this.#clock(recorded.firstRound);
-    for (let nth = 0; nth < recorded.states; nth += 1) {
-      if (nth >= recorded.suspects + LEAST_STATES && !hasTime(nth)) break;
+    const outcomes = new Map<number, Outcome | undefined>();
+    const tryOne = async (nth: number): Promise<void> => {
       const judged = await judge.judge({ nth });
-      if (judged !== undefined) this.#count(judged.form);
+      outcomes.set(nth, judged?.outcome);
+      if (judged !== undefined && nth < states) this.#count(judged.form);
+    };
+    const follow = async (nth: number): Promise<void> => {
+      if (!outcomes.has(nth)) await tryOne(nth);
+      if (outcomes.get(nth)?.is === 'kept' && (await judge.followUp(nth, this.#recorder))) this.#followed += 1;
+    };
+    const beganMs = performance.now();
+    for (let nth = 0; nth < required; nth += 1) {
+      if (nth >= wanted && this.#isReplayed) return undefined;
+      const starts = required + STARTS_PER_FOLLOW_UP * toFollow.length;
+      const reason = nth === suspects + FIRST_STATES ? this.#reasonToLeave(beganMs, nth, starts, forms) : undefined;
+      if (reason !== undefined) return reason;
+      await tryOne(nth);
+      if (nth < wanted && toFollow.includes(nth)) await follow(nth);
     }
-    return extentOf(recorded);
+    for (const nth of toFollow) if (nth >= wanted && !this.#isReplayed) await follow(nth);
+    const endMs = performance.now() + ms;
+    for (let nth = required; nth < states && hasTimeUntil(endMs) && !this.#isReplayed; nth += 1) await tryOne(nth);
+    return undefined;
+  }
+
+  async #lackOfCompaction({ compaction, acknowledged }: Recorded): Promise<string | undefined> {
+    const { ask, driver } = this.stage.servers;
+    if (compaction === undefined || (await ask('showsCompaction', compaction))) return undefined;
+    const remedy = driver.compact ? 'let compact force one' : adviceFor(['compact'], driver);
+    return `no log was rotated or compacted in ${amount(acknowledged, 'write')} (${remedy})`;
   }
 
   /** Leaves in the folders a state of which the store has recovered once: one with a torn write, if there is any. */
@@ -134,7 +193,7 @@ class CrashSearch {
     const nth = await servers.ask('findPowerLoss', STATES_TO_RECOVER_FROM);
     const judged = nth === undefined ? undefined : await this.#judgeOf(recorded).judge({ nth });
     if (nth === undefined || judged?.outcome.is !== 'kept') return this.#beginAsSaved();
-    this.#recorder.earlier = acknowledgedBy(servers.driver, recorded, await servers.ask('build', { nth }));
+    this.#recorder.earlier = owedBy(servers.driver, recorded, await servers.ask('build', { nth }));
   }
 
   async #beginAsSaved(): Promise<void> {
@@ -151,7 +210,7 @@ class CrashSearch {
     this.#expectNoMemory();
     if (!(await this.stage.servers.ask('restoreFirst')))
       throw new NotRecorded('another program fills the folders before the first start of their servers');
-    this.#recorder.earlier = [];
+    this.#recorder.earlier = NOTHING_OWED;
   }
 
   async #failCalls(search: FailureSearch): Promise<Extent> {
@@ -163,25 +222,60 @@ class CrashSearch {
     await this.#recorder.expectDataInFolders(clean);
     if (search === 'failed-recovery') this.#expectNoMemory();
     const forms = await this.stage.servers.ask('planFailures', plots[search].period(pace));
-    const distinct = new Set(forms);
-    const hasTime = this.#clock(forms.findLastIndex((form, point) => forms.indexOf(form) === point) + 1);
+    const lacking = await this.#tryCalls(search, forms, pace);
+    if (this.#tried === 0 && this.#hasAimed) throw new RecordingFailed('none of the calls could be made to fail');
+    const extent = { ...extentOf(clean), points: forms.length, forms: new Set(forms).size };
+    return { ...extent, ...(lacking !== undefined && { lacking }) };
+  }
+
+  /**
+   * Gives the reason if it has left required calls out.
+   * @param forms those of the points.
+   */
+  async #tryCalls(search: FailureSearch, forms: readonly string[], pace: Pace): Promise<string | undefined> {
+    const { driver } = this.stage.servers;
+    const { sample = Number.POSITIVE_INFINITY, ms } = this.options;
+    const distinct = new Set(forms).size;
+    // Each failure has to outlast a budget.
+    const least = isThorough(driver) && longestGraceMs(driver) === 0 ? LEAST.calls : 0;
+    const misses = new Map<string, number>();
+    const spare: number[] = [];
+    const beganMs = performance.now();
     for (const [point, form] of forms.entries()) {
-      if (!hasTime(point) && (this.#tried > 0 || point >= MOST_MISSES)) break;
-      const recorded = await this.#recordFailure(search, point, pace);
-      if (recorded === undefined) continue;
-      const judge = this.#judgeOf(recorded);
-      for (let nth = 0; nth < recorded.suspects; nth += 1) await judge.judge({ nth }, form);
-      // A power loss would undo the damage that a store has done after the failure, and has not synced.
-      if (recorded.endsUnsynced) await judge.judge({ nth: 'last' }, form);
-      if (await judge.judge({ nth: 'last', rule: 'everything' }, form)) this.#count(form);
+      if (this.#tried >= sample || this.#isReplayed) return undefined;
+      if ((misses.get(form) ?? 0) >= MOST_MISSES) continue;
+      if (this.#formsTried.has(form) && this.#tried >= least && form !== this.options.form) {
+        spare.push(point);
+        continue;
+      }
+      if (!(await this.#tryCall(search, point, form, pace))) misses.set(form, (misses.get(form) ?? 0) + 1);
+      const reason = point === 1 ? this.#reasonToLeave(beganMs, point + 1, distinct, distinct) : undefined;
+      if (reason !== undefined) return reason;
     }
-    return { ...extentOf(clean), points: forms.length, forms: distinct.size };
+    const endMs = performance.now() + ms;
+    for (const point of spare)
+      if (hasTimeUntil(endMs) && !this.#isReplayed) await this.#tryCall(search, point, forms[point] ?? '', pace);
+    return undefined;
+  }
+
+  /** Says whether the call was hit. */
+  async #tryCall(search: FailureSearch, point: number, form: string, pace: Pace): Promise<boolean> {
+    const recorded = await this.#recordFailure(search, point, pace);
+    if (recorded === undefined) return false;
+    const judge = this.#judgeOf(recorded);
+    for (let nth = 0; nth < recorded.suspects; nth += 1) await judge.judge({ nth }, form);
+    // A power loss would undo the damage that a store has done after the failure, and has not synced.
+    if (recorded.endsUnsynced) await judge.judge({ nth: 'last' }, form);
+    const rule = this.options.isKillOnly ? 'nothing' : 'everything';
+    if (await judge.judge({ nth: 'last', rule }, form)) this.#count(form);
+    return true;
   }
 
   /** Runs the store again with one call failing. Gives undefined if that call was not hit. */
   async #recordFailure(search: FailureSearch, point: number, pace: Pace): Promise<Recorded | undefined> {
     const { servers } = this.stage;
     for (let attempt = 0; await servers.ask('rewind', { point, attempt }); attempt += 1) {
+      this.#hasAimed = true;
       await catchUpWithClient(servers);
       await this.#recorder.begin({ delayMs: 0, failure: { point, attempt } });
       await perform(this.stage, search, pace);
@@ -215,7 +309,10 @@ export async function searchCrashPoints(
   // A write that a client repeats until it succeeds must not be acknowledged by a state that the search throws away.
   const writes = run.view(Data).sets.flatMap(({ latest }) => [...latest.values()]);
   const open = writes.filter(({ answer, key }) => answer === undefined && !writer.hasSent(key));
-  await run.until(() => open.every(({ answer }) => answer !== undefined), run.settleMs / 4);
+  await run.until(
+    () => open.every(({ answer }) => answer !== undefined),
+    durations.crashPoints.questionMs(run.settleMs),
+  );
   await stopAll();
   await new CrashSearch({ servers: new Servers(driver, run), writer }, options).play();
 }
@@ -236,6 +333,10 @@ export async function expectService(driver: Store, run: Run): Promise<void> {
       return false;
     }
   };
-  const { is } = await new Servers(driver, run).waitUntil(answers, driver.nodes, 2 * run.settleMs);
+  const { is } = await new Servers(driver, run).waitUntil(
+    answers,
+    driver.nodes,
+    durations.crashPoints.startMs(run.settleMs),
+  );
   if (is === 'late') throw new ClientRemembers(run, refusal);
 }

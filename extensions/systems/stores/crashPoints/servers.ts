@@ -3,14 +3,13 @@
  * by themselves. These calls stay out of the history, so to the other checks all nodes are stopped meanwhile.
  */
 
+import { durations } from '../../../host/durations.ts';
 import { DriverError, MethodFailure, problemOf, type Run, withCauses } from '../../history/run.ts';
 import type { CallCrashPoints } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 
-/** Reading a large recording may take this long. */
-const LONGEST_CALL_MS = 300_000;
-const WATCH_MS = 40;
+const { longestCallMs, pollMs, abandonTryMs, startPollMs, unaidedMs, questionMs } = durations.crashPoints;
 
 /** A server that has ended by itself. */
 export interface Exit {
@@ -21,21 +20,26 @@ export interface Exit {
 /** How a wait has ended. */
 export type Waited = { readonly is: 'done' } | { readonly is: 'late' } | { readonly is: 'exited'; readonly exit: Exit };
 
-/** The search cannot go on, and claims nothing. The run goes on without the fault, or has no verdict if the user has named it. */
-export class Unjudgeable extends MethodFailure {
+/** The user has asked for crash points, and gets no verdict without them. */
+export class Unjudgeable extends DriverError {
   constructor(run: Run, reason: string) {
     super('crashPoints', reason);
     this.message = run.redact(`crash points cannot be judged: ${reason}`);
   }
 }
 
-/** No real crash sets a store back, so a client may rightly refuse it. If restarts do not help, no further step may use the system. */
-export class ClientRemembers extends Unjudgeable {
+/**
+ * No real crash sets a store back, so a client may rightly refuse it. If restarts do not help, no further step may use
+ * the system. The run then begins again without the fault, or has no verdict if the user has named it.
+ */
+export class ClientRemembers extends MethodFailure {
   /** @param refusal what the read has thrown. */
   constructor(run: Run, refusal: string | undefined) {
     const advice = "let the driver's stop() make a new client once all nodes are down";
     const seen = `the store answers no read on folders on which it has served before${refusal ? ` (${refusal})` : ''}`;
-    super(run, `${seen}, so its client seems to remember a later state; ${advice}`);
+    const reason = `${seen}, so its client seems to remember a later state; ${advice}`;
+    super('crashPoints', reason);
+    this.message = run.redact(`crash points cannot be judged: ${reason}`);
   }
 }
 
@@ -51,9 +55,13 @@ export class Servers {
     readonly run: Run,
   ) {}
 
+  get #callMs(): number {
+    return durations.calls.usualMs(this.run.settleMs);
+  }
+
   /** Asks the machine on which the servers run. */
   readonly ask: CallCrashPoints = (name, ...args) =>
-    this.must('crashPoints', LONGEST_CALL_MS, () => {
+    this.must('crashPoints', longestCallMs, () => {
       if (this.driver.crashPoints === undefined) throw new Error('the kit has not supplied it');
       return this.driver.crashPoints(name, ...args);
     });
@@ -69,8 +77,8 @@ export class Servers {
   async start(nodes = this.driver.nodes): Promise<void> {
     const startOne = async (node: string): Promise<void> => {
       this.#unstarted.delete(node);
-      const outcome = await this.run.within(2 * this.run.settleMs, () => this.driver.start(node));
-      if (outcome.is === 'pending') throw new DriverError('start', problemOf(outcome, 2 * this.run.settleMs));
+      const outcome = await this.run.within(this.#callMs, () => this.driver.start(node));
+      if (outcome.is === 'pending') throw new DriverError('start', problemOf(outcome, this.#callMs));
       if (outcome.is === 'rejected') this.#unstarted.set(node, `start(${node}) threw: ${withCauses(outcome.error)}`);
     };
     this.starts += 1;
@@ -78,7 +86,7 @@ export class Servers {
   }
 
   async stop(nodes = this.driver.nodes): Promise<void> {
-    await Promise.all(nodes.map((node) => this.must('stop', 2 * this.run.settleMs, () => this.driver.stop(node))));
+    await Promise.all(nodes.map((node) => this.must('stop', this.#callMs, () => this.driver.stop(node))));
   }
 
   /** The first of these nodes that has ended or could not be started. */
@@ -100,22 +108,22 @@ export class Servers {
     let watchedMs = 0;
     for (;;) {
       const spentMs = performance.now() - beganMs;
-      if (tried === undefined || spentMs > 2 * triedMs + this.run.settleMs / 10) {
+      if (tried === undefined || spentMs > abandonTryMs(triedMs, this.run.settleMs)) {
         tried = holds();
         triedMs = spentMs;
       }
       const current = tried;
-      const outcome = await this.run.within(WATCH_MS, () => current);
+      const outcome = await this.run.within(pollMs, () => current);
       if (outcome.is === 'answered' && outcome.value) return { is: 'done' };
       if (spentMs > ms) return { is: 'late' };
-      if (spentMs >= watchedMs + WATCH_MS) {
+      if (spentMs >= watchedMs + pollMs) {
         watchedMs = spentMs;
         const exit = await this.exitAmong(watched);
         if (exit) return { is: 'exited', exit };
       }
       if (outcome.is === 'pending') continue;
       tried = undefined;
-      await this.run.sleep(Math.min(200, 2 + spentMs / 20));
+      await this.run.sleep(startPollMs(spentMs));
     }
   }
 
@@ -123,9 +131,9 @@ export class Servers {
   async waitForService(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<Waited> {
     const replicated = asReplicated(this.driver);
     if (replicated?.restoreQuorum === undefined) return this.waitUntil(holds, watched, ms);
-    const unaided = await this.waitUntil(holds, [], this.run.settleMs / 3);
+    const unaided = await this.waitUntil(holds, [], unaidedMs(this.run.settleMs));
     if (unaided.is === 'done') return unaided;
-    await this.run.within(5 * this.run.settleMs, () => replicated.restoreQuorum?.());
+    await this.run.within(durations.calls.operatorMs(this.run.settleMs), () => replicated.restoreQuorum?.());
     return this.waitUntil(holds, watched, ms);
   }
 
@@ -133,7 +141,7 @@ export class Servers {
   async leader(): Promise<string | undefined> {
     const replicated = asReplicated(this.driver);
     const outcome = await this.run.within(
-      this.run.settleMs / 4,
+      questionMs(this.run.settleMs),
       () => replicated?.fixedLeader ?? replicated?.leader?.(),
     );
     return this.driver.nodes.find((node) => outcome.is === 'answered' && outcome.value === node);

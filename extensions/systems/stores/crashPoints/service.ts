@@ -6,6 +6,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
+import { durations } from '../../../host/durations.ts';
 import {
   allowsBootId,
   DiskModel,
@@ -23,21 +24,23 @@ import type {
   Built,
   CallCrashPoints,
   Choice,
+  CompactionMarks,
   CrashPointCalls,
   Ending,
+  Obstacle,
   Period,
   RecordingOptions,
   StateChoice,
   Summary,
 } from '../driver/crashPoints.ts';
-import { type ClusterState, clusterStates, type RecordedDisk } from './clusterStates.ts';
+import { showsCompaction } from './calls.ts';
+import { clusterStates } from './clusterStates.ts';
 import { type FailurePoint, failurePoints } from './failurePoints.ts';
+import { crashesAfterWrites } from './followUps.ts';
 import { idsIn } from './idSearch.ts';
+import type { ClusterState, RecordedDisk } from './instant.ts';
 import { keepState } from './keep.ts';
-import { type Boots, Tracer } from './tracer.ts';
-
-/** Some servers sync each of their files when they start. Slowed syncs may add this much to such a start. */
-const SLOW_START_MS = 3000;
+import { type Boots, type Killed, Tracer } from './tracer.ts';
 
 const NO_CRASH = { after: 0, loss: { rule: 'nothing' } } as const;
 
@@ -47,6 +50,20 @@ const THE_END = {
   untilMs: Number.POSITIVE_INFINITY,
   spansAcknowledgement: false,
   form: 'the end',
+};
+
+const NO_STATES = {
+  operations: 0,
+  forms: 0,
+  firstRound: 0,
+  suspects: 0,
+  wanted: 0,
+  toFollow: [],
+  withLostPage: 0,
+  failures: [],
+  endsUnsynced: false,
+  mapped: [],
+  mustBeRepeated: false,
 };
 
 const hasLostPage = ({ crashes }: ClusterState): boolean => crashes.some(({ loss }) => loss.rule === 'one page');
@@ -70,13 +87,20 @@ function problemOf(trace: Trace, rebuilt: Image = new Map(), real: Image = new M
     : `${unwatched} is mapped, and the kit cannot see what a sync of the whole file system saves of it`;
 }
 
-/** The latest recording. */
-interface Recorded {
+/** How the recording that is under way has begun. */
+interface Start {
+  readonly boots: Boots;
+  /** Only a follow-up has the state on which it began. */
+  readonly after?: Built;
+}
+
+/** A recording that has ended. */
+interface Recorded extends Start {
   readonly disks: readonly RecordedDisk[];
   readonly states: readonly ClusterState[];
   readonly ending: Ending;
   readonly choice: Choice;
-  /** The real folders, where only the calls on one path were recorded. */
+  /** The real folders, where not all changes were recorded. */
   readonly found?: readonly Image[];
 }
 
@@ -86,13 +110,13 @@ class CrashPointService implements CrashPointCalls {
   #saved: readonly Image[] = [];
   #built: readonly Image[] = [];
   #recorded: Recorded | undefined;
+  #followUp: Recorded | undefined;
+  #start: Start = { boots: new Map() };
   #points: readonly FailurePoint[] = [];
   /** The folders at the start of the latest recording. */
   #rehearsed: readonly Image[] = [];
   /** The calls with which the store has synced files that it maps for writing. Once there are any, its syncs are watched. */
   readonly #syncsOfMappings = new Set<string>();
-  /** The boot ids under which the latest recording was made. */
-  #recordedBoots: Boots = new Map();
   /** The servers that read the boot id, and so get a new one after a power loss. */
   readonly #readersOfBootId = new Set<string>();
   #isPartial = false;
@@ -115,7 +139,7 @@ class CrashPointService implements CrashPointCalls {
     return this.#unlessTooLarge(() => {
       this.#saved = this.#read();
       return undefined;
-    });
+    })?.reason;
   }
 
   restore(): void {
@@ -131,6 +155,7 @@ class CrashPointService implements CrashPointCalls {
     this.#built = [];
     this.#rehearsed = [];
     this.#recorded = undefined;
+    this.#followUp = undefined;
     this.#points = [];
   }
 
@@ -145,59 +170,71 @@ class CrashPointService implements CrashPointCalls {
     const options = this.#points[point]?.attempts[attempt];
     // An injection would take the place of the stop that lets the kit see what these calls sync.
     if (options === undefined || this.#syncsOfMappings.has(options.injection?.call ?? '')) return false;
-    this.#tracer.boots = this.#recordedBoots;
+    this.#tracer.boots = this.#start.boots;
     this.#write(this.#rehearsed);
     return true;
   }
 
-  record({ delayMs, failure }: RecordingOptions): void {
+  record({ delayMs, failure, after }: RecordingOptions): Built | undefined {
     const point = failure && this.#points[failure.point];
     const attempt = failure && point?.attempts[failure.attempt];
-    this.#rehearsed = this.#read();
-    this.#recordedBoots = this.#tracer.boots;
+    const built = after === undefined ? undefined : this.build({ nth: after });
+    if (built === undefined) this.#rehearsed = this.#read();
+    this.#start = { boots: this.#tracer.boots, ...(built && { after: built }) };
     this.#isPartial = attempt?.injection?.path !== undefined;
     const { names } = this.#tracer;
     const files = Math.max(1, ...this.#saved.map(({ size }) => size));
     const usual = {
-      delaysMs: { fdatasync: delayMs, msync: delayMs, fsync: Math.min(delayMs, SLOW_START_MS / files) },
+      delaysMs: {
+        fdatasync: delayMs,
+        msync: delayMs,
+        fsync: Math.min(delayMs, durations.crashPoints.slowStartMs / files),
+      },
       stopsAtSyncs: this.#syncsOfMappings.size > 0 && !this.#isPartial,
     };
     const isHit = (name: string, nth: number): boolean => names[point?.disk ?? -1] === name && nth === point?.program;
-    this.#tracer.begin((name, nth) => (isHit(name, nth) ? { ...usual, ...attempt } : usual));
+    const killed = after === undefined ? [] : this.#killedIn(after);
+    this.#tracer.begin((name, nth) => (isHit(name, nth) ? { ...usual, ...attempt } : usual), killed);
+    return built;
   }
 
-  finish(ending: Ending): Summary | string {
+  finish(ending: Ending): ReturnType<CrashPointCalls['finish']> {
     return this.#unlessTooLarge(() => {
       const traces = [...this.#tracer.end()];
       const real = this.#read();
       const disks = traces.map(([name, trace]) => this.#diskOf(name, trace, ending.rules, ending.leader));
+      const choice = { ...ending, sinceMs: Math.max(this.#tracer.sinceMs, ending.fromMs ?? 0) };
+      const recorded = { ...this.#start, disks, ending, choice };
+      if (recorded.after) return this.#finishFollowUp(recorded, traces, real);
       const mappings = traces.flatMap(([, { writablyMapped }]) => [...writablyMapped]);
       const wasWatched = this.#syncsOfMappings.size > 0;
       for (const [, calls] of mappings) for (const call of calls) this.#syncsOfMappings.add(call);
       for (const [nth, [name, trace]] of traces.entries()) {
         const problem = this.#isPartial ? undefined : problemOf(trace, disks[nth]?.model.finalImage, real[nth]);
-        if (problem !== undefined) return `in the folder of ${name}, ${problem}`;
-        if (trace.syncedElsewhere[0]) return `${name} keeps data outside its folder, in ${trace.syncedElsewhere[0]}`;
+        if (problem !== undefined) return { reason: `in the folder of ${name}, ${problem}`, isFailure: true };
+        const [elsewhere] = trace.syncedElsewhere;
+        if (elsewhere) return { reason: `${name} keeps data outside its folder, in ${elsewhere}` };
         if (!trace.readsBootId || this.#readersOfBootId.has(name)) continue;
         if (!allowsBootId(statSync(this.#tracer.folder(name).path)))
-          return `${name} reads the boot id, and the kit needs user namespaces to give it a new one after a power loss`;
+          return {
+            reason: `${name} reads the boot id, and the kit needs user namespaces to give it a new one after a power loss`,
+          };
         this.#readersOfBootId.add(name);
       }
-      const choice = { ...ending, sinceMs: this.#tracer.sinceMs };
-      const { states, forms, suspects, firstRound } = clusterStates(disks, choice);
-      this.#recorded = { disks, states, ending, choice, ...(this.#isPartial && { found: real }) };
+      const { states, count, suspects, ...order } = clusterStates(disks, choice);
+      this.#recorded = { ...recorded, states, ...(this.#isPartial && { found: real }) };
       const failures = traces.flatMap(([name, { operations }]) =>
         operations.flatMap(({ kind, text }) => (kind === 'failure' ? this.#on(name, text) : [])),
       );
       return {
         operations: traces.reduce((sum, [, { operations }]) => sum + operations.length, 0),
-        states: states.length,
-        forms,
-        firstRound,
+        states: count,
+        ...order,
+        isServerless: this.machine.isServerless,
         suspects: this.#isPartial ? 0 : suspects,
         withLostPage: states.filter(hasLostPage).length,
         failures,
-        endsUnsynced: !this.#isPartial && disks.some(({ model }) => endsUnsynced(model)),
+        endsUnsynced: !this.#isPartial && !ending.isKillOnly && disks.some(({ model }) => endsUnsynced(model)),
         mapped: mappings.map(([path]) => path),
         mustBeRepeated: !wasWatched && this.#syncsOfMappings.size > 0,
       };
@@ -206,6 +243,14 @@ class CrashPointService implements CrashPointCalls {
 
   hasFailed(): boolean {
     return this.#tracer.hasSeenFailure;
+  }
+
+  countSyncs(): number {
+    return this.#tracer.countSyncs();
+  }
+
+  showsCompaction(marks: CompactionMarks): boolean {
+    return this.#latest.disks.some(({ model }) => showsCompaction(model.recording, marks));
   }
 
   planFailures(period: Period): readonly string[] {
@@ -217,13 +262,13 @@ class CrashPointService implements CrashPointCalls {
     const rules = this.#latest.states
       .slice(0, among)
       .map(({ crashes, focus, withoutLeader }) => (withoutLeader ? undefined : crashes[focus]?.loss.rule));
-    return (['torn write', 'all data', 'everything'] as const)
+    return (['torn write', 'zeros', 'all data', 'everything', 'nothing'] as const)
       .map((rule) => rules.indexOf(rule))
       .find((nth) => nth >= 0);
   }
 
   build(choice: StateChoice): Built {
-    const { disks, found, ending } = this.#latest;
+    const { disks, found, ending, boots, after } = this.#recordingOf(choice);
     const state = this.#stateOf(choice);
     const models = disks.map(({ model }) => (choice.ifSynced ? withoutFailedSyncs(model) : model));
     this.#built = found ?? models.map((model, nth) => model.imageAfter(state.crashes[nth] ?? NO_CRASH));
@@ -231,19 +276,20 @@ class CrashPointService implements CrashPointCalls {
     const rebooted = this.#tracer.names.filter(
       (name, nth) => this.#readersOfBootId.has(name) && (state.crashes[nth] ?? NO_CRASH).loss.rule !== 'nothing',
     );
-    this.#tracer.boots = new Map([...this.#recordedBoots, ...rebooted.map((name) => [name, randomUUID()] as const)]);
+    this.#tracer.boots = new Map([...boots, ...rebooted.map((name) => [name, randomUUID()] as const)]);
     const isPowerLoss = state.crashes.some(({ loss }) => loss.rule !== 'nothing');
+    const hasDroppedPage = isPowerLoss && models.some(({ hasDroppedData }) => hasDroppedData);
     return {
-      form: state.form,
+      form: after?.form ?? state.form,
       untilMs: Math.min(state.untilMs, Number.MAX_SAFE_INTEGER),
       isPowerLoss,
-      hasLostPage: hasLostPage(state) || (isPowerLoss && models.some(({ hasDroppedData }) => hasDroppedData)),
+      hasLostPage: hasLostPage(state) || hasDroppedPage || after?.hasLostPage === true,
       ...(state.withoutLeader && ending.leader !== undefined && { absent: ending.leader }),
     };
   }
 
   explain(choice: StateChoice): ReturnType<CrashPointCalls['explain']> {
-    const { disks, ending } = this.#latest;
+    const { disks, ending, found, after } = this.#recordingOf(choice);
     const { crashes, focus, others, withoutLeader } = this.#stateOf(choice);
     // The disk of a node that stays down explains nothing.
     const running = this.#tracer.names.flatMap((name, nth) =>
@@ -260,7 +306,12 @@ class CrashPointService implements CrashPointCalls {
     const fate = others === 'killed' ? 'were killed' : 'lost power';
     const aftermath = withoutLeader ? `, and ${ending.leader} stayed down` : '';
     const beside = this.nodes.length > 1 ? ` (the other nodes ${fate} at that instant${aftermath})` : '';
-    return { text: `${this.#on(this.#tracer.names[told] ?? '', text)}${beside}`, rule, operations };
+    const isOnOnePath = found !== undefined && after === undefined && hasFailure(told);
+    return {
+      text: `${this.#on(this.#tracer.names[told] ?? '', text)}${beside}`,
+      rule,
+      operations: isOnOnePath ? ['-- only the calls on one file were recorded --', ...operations] : operations,
+    };
   }
 
   copiesOf(ids: readonly string[], absent: string): readonly number[] {
@@ -303,8 +354,42 @@ class CrashPointService implements CrashPointCalls {
     return this.#recorded;
   }
 
-  #stateOf({ nth, rule: wanted }: StateChoice): ClusterState {
-    const { disks, states, found } = this.#latest;
+  #recordingOf({ isFollowUp }: StateChoice): Recorded {
+    return (isFollowUp && this.#followUp) || this.#latest;
+  }
+
+  /** For each disk that was only killed in the state that was built last: what had been done to it by then. */
+  #killedIn(nth: number): readonly (Killed | undefined)[] {
+    const { crashes } = this.#stateOf({ nth });
+    return this.#latest.disks.map(({ model: { recording } }, disk) => {
+      const { after, loss } = crashes[disk] ?? NO_CRASH;
+      const image = this.#built[disk];
+      if (image === undefined || loss.rule !== 'nothing') return undefined;
+      return { image, recording: { ...recording, operations: recording.operations.slice(0, after) } };
+    });
+  }
+
+  /** If the recording has missed a change, only the real folders are judged, as the kill at its end has left them. */
+  #finishFollowUp(
+    recorded: Omit<Recorded, 'states'>,
+    traces: readonly (readonly [string, Trace])[],
+    real: readonly Image[],
+  ): Summary {
+    const { disks, choice } = recorded;
+    const isWatched = this.#syncsOfMappings.size > 0;
+    const isWhole = traces.every(
+      ([, trace], nth) =>
+        problemOf(trace, disks[nth]?.model.finalImage, real[nth]) === undefined &&
+        (isWatched || [...trace.writablyMapped.values()].every(({ size }) => size === 0)),
+    );
+    const states = crashesAfterWrites(disks, isWhole ? choice : { ...choice, isKillOnly: true });
+    this.#followUp = { ...recorded, states, ...(!isWhole && { found: real }) };
+    return { ...NO_STATES, states: states.length, isServerless: this.machine.isServerless };
+  }
+
+  #stateOf(choice: StateChoice): ClusterState {
+    const { nth, rule: wanted } = choice;
+    const { disks, states, found } = this.#recordingOf(choice);
     // The real folders are what a kill has left.
     const rule = found === undefined ? wanted : 'nothing';
     const listed = nth === 'last' ? undefined : states[nth];
@@ -338,11 +423,11 @@ class CrashPointService implements CrashPointCalls {
     for (const [nth, image] of images.entries()) this.#tracer.folder(this.#tracer.names[nth] ?? '').write(image);
   }
 
-  #unlessTooLarge<Result>(work: () => Result): Result | string {
+  #unlessTooLarge<Result>(work: () => Result): Result | Obstacle {
     try {
       return work();
     } catch (error) {
-      if (error instanceof TooMuchData) return error.message;
+      if (error instanceof TooMuchData) return { reason: error.message };
       throw error;
     }
   }

@@ -15,15 +15,17 @@ export const LARGEST_PICK = 9999;
 export interface SearchParameters {
   /** `writes` when absent. */
   readonly during?: Search;
-  /** For how long states are tried. When absent, the driver's `crashPointsMs`. */
+  /** For how long further states are tried once the required ones are. When absent, the driver's `crashPointsMs`. */
   readonly ms?: number;
+  /** So many states or calls are tried, in the place of one of each form. */
+  readonly sample?: number;
   /** Chooses the follower that returns, and the sample of a long recording. */
   readonly pick?: number;
-  /** States or calls of this form are tried first. */
+  /** States or calls of this form are tried first, and the search then ends at its first finding. */
   readonly form?: string;
   /** When absent, the driver's `strictPosix`. */
   readonly strictPosix?: boolean;
-  /** If the store cannot be recorded, the step only says so. Otherwise that leaves the fault without a verdict. */
+  /** If the store cannot be recorded, the promises of the fault are still checked by its other steps. */
   readonly optional?: boolean;
 }
 
@@ -37,8 +39,10 @@ export interface CrashPointsStep extends SearchParameters {
 export interface SearchOptions {
   readonly search: Search;
   readonly ms: number;
+  readonly sample: number | undefined;
   readonly pick: number;
   readonly form: string | undefined;
   readonly isStrict: boolean;
+  readonly isKillOnly: boolean;
   readonly isOptional: boolean;
 }

@@ -6,12 +6,17 @@
 import { chownSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { makeFolders } from '../../../../adapters/folders.ts';
+import { sumOf } from '../../../../model/util/lists.ts';
 import {
   bootWords,
+  continued,
+  differences,
   Folder,
   type Image,
   interpret,
+  type Recording,
   readCalls,
+  SyncCounter,
   straceWords,
   type Trace,
   type TraceOptions,
@@ -25,7 +30,21 @@ interface Tape {
   /** One for each program that was started. */
   readonly files: string[];
   readonly watchers: Watcher[];
+  readonly counters: SyncCounter[];
+  /** What a killed process had done, if that has left `before`. */
+  readonly killed?: Recording | undefined;
+  /** Whether only the calls on one path are recorded. */
+  isPartial?: boolean;
 }
+
+/** A state that a kill has left in a folder. */
+export interface Killed {
+  readonly image: Image;
+  readonly recording: Recording;
+}
+
+/** The start of a program takes about as long as so many syncs. */
+const SYNCS_PER_START = 10;
 
 /** Boot ids by the names of servers. */
 export type Boots = ReadonlyMap<string, string>;
@@ -51,6 +70,14 @@ export class Tracer {
     return [...this.#tapes.values()].some(({ watchers }) => watchers.some(({ hasSeenFailure }) => hasSeenFailure));
   }
 
+  /** The most syncs that were recorded in any folder so far. */
+  countSyncs(): number {
+    const counts = [...this.#tapes.values()].map(({ counters }) =>
+      sumOf(counters.map((counter) => SYNCS_PER_START + counter.count())),
+    );
+    return Math.max(0, ...counts);
+  }
+
   /** A driver that replaces a node removes its folder. */
   folder(name: string): Folder {
     const folder = this.#folders.get(name) ?? new Folder(this.machine.member(name).folder);
@@ -62,10 +89,11 @@ export class Tracer {
   /**
    * Records each program that is started from now on. No server may be running.
    * @param optionsFor also gets how many programs were started in that folder before this one.
+   * @param killed for each folder, the kill whose recording is continued, if there is one.
    */
-  begin(optionsFor: (name: string, nth: number) => TraceOptions): void {
+  begin(optionsFor: (name: string, nth: number) => TraceOptions, killed: readonly (Killed | undefined)[] = []): void {
     this.discard();
-    for (const name of this.names) this.#rewind(name);
+    for (const [nth, name] of this.names.entries()) this.#rewind(name, killed[nth]);
     this.#optionsFor = optionsFor;
     this.#wrapPrograms();
   }
@@ -87,13 +115,14 @@ export class Tracer {
 
   /** Ends the recording. No program may be running. */
   end(): ReadonlyMap<string, Trace> {
-    const traces = [...this.#tapes].map(([name, { before, files, watchers }]) => {
+    const traces = [...this.#tapes].map(([name, { before, files, watchers, killed, isPartial = false }]) => {
       const { path } = this.folder(name);
       const directory = realpathSync(path);
-      const trace = interpret(readCalls(files), {
-        ...{ before, after: this.folder(name).read(), paths: [directory, path], directory },
+      const own = interpret(readCalls(files), {
+        ...{ before, after: this.folder(name).read(), paths: [directory, path], directory, isPartial },
         snapshotAt: (call) => watchers.flatMap((watcher) => watcher.snapshotAt(call) ?? [])[0],
       });
+      const trace = killed ? continued(killed, own) : own;
       // A server may open its own output again, as /dev/stderr.
       const isData = (file: string): boolean => !(file.endsWith('.log') && dirname(file) === dirname(directory));
       return [name, { ...trace, syncedElsewhere: trace.syncedElsewhere.filter(isData) }] as const;
@@ -120,14 +149,24 @@ export class Tracer {
 
   #straceWordsOf(name: string, isServer: boolean): readonly string[] {
     if (this.#optionsFor === undefined || !this.names.includes(name)) return [];
-    if (isServer) this.#rewind(name);
+    if (isServer) this.#rewind(name, this.#stillUnsynced(name));
     const options = this.#optionsFor(name, this.#tapes.get(name)?.files.length ?? 0);
     return straceWords(this.#newFile(name, options), options);
   }
 
+  /** The kill that a recording continues, unless a program has made a sync since. */
+  #stillUnsynced(name: string): Killed | undefined {
+    const tape = this.#tapes.get(name);
+    if (tape?.killed === undefined || tape.counters.some((counter) => counter.count() > 0)) return undefined;
+    return { image: tape.before, recording: tape.killed };
+  }
+
   /** What the driver has put into a folder before it starts the server counts as synced. */
-  #rewind(name: string): void {
-    this.#tapes.set(name, { before: this.folder(name).read(), files: [], watchers: [] });
+  #rewind(name: string, killed?: Killed): void {
+    const found = this.folder(name).read();
+    const isAsLeft = killed !== undefined && differences(killed.image, found).length === 0;
+    const start = isAsLeft ? { before: killed.image, killed: killed.recording } : { before: found };
+    this.#tapes.set(name, { ...start, files: [], watchers: [], counters: [] });
     this.sinceMs = Date.now();
   }
 
@@ -139,9 +178,13 @@ export class Tracer {
     writeFileSync(file, '', { mode: 0o600 });
     if (process.getuid?.() === 0) chownSync(file, uid, gid);
     this.#files.push(file);
-    this.#tapes.get(name)?.files.push(file);
+    const tape = this.#tapes.get(name);
+    if (tape === undefined) return file;
+    tape.files.push(file);
+    tape.counters.push(new SyncCounter(file));
+    tape.isPartial ||= injection?.path !== undefined;
     if (stopsAtSyncs || injection || fileSizeLimit !== undefined)
-      this.#tapes.get(name)?.watchers.push(new Watcher(file, stopsAtSyncs ? realpathSync(path) : undefined));
+      tape.watchers.push(new Watcher(file, stopsAtSyncs ? realpathSync(path) : undefined));
     return file;
   }
 }

@@ -1,34 +1,45 @@
 /**
  * Starts a store on the crash state that has been written into its folders, reads from it, and stops it again. The
- * outcome says whether the store served, kept all acknowledged writes, and returned nothing that nobody wrote.
+ * outcome says whether the store served, kept all acknowledged writes, and returned nothing that nobody wrote. On some
+ * states the store must also take writes.
  */
 
+import { spread } from '../../../../model/util/sampling.ts';
+import { durations } from '../../../host/durations.ts';
 import { withCauses } from '../../history/run.ts';
 import { asReplicated } from '../driver/design.ts';
 import { ids } from '../workloads/ids.ts';
 import { fetchValue, hasValue } from '../workloads/values.ts';
+import type { Workload } from '../workloads/workload.ts';
 import { catchesUp } from './design.ts';
+import { load } from './load.ts';
 import { startAccepted } from './memory.ts';
-import type { Stage } from './moments.ts';
 import type { Outcome } from './observations.ts';
+import { lackingIn, type Owed } from './owed.ts';
 import type { Waited } from './servers.ts';
+import type { Stage } from './stage.ts';
 
 /** What a state must hold. */
 export interface Demand {
-  /** The acknowledged ids, the oldest first. */
-  readonly acknowledged: readonly string[];
-  /** Whether anybody has written an id. */
+  readonly owed: Owed;
+  /** Whether anybody has written an id or another item. */
   wasSent(id: string): boolean;
   /** The node that stays down. */
   readonly absent?: string | undefined;
   /** How long the store may take to answer or to catch up. */
   readonly patienceMs: number;
+  /** Each read is a start of its own, and gives all values. So no wait can bring a write back. */
+  readonly isServerless?: boolean;
+  /** A loss would be no news, and so is not worth a wait. */
+  readonly isLossKnown?: boolean;
 }
 
 /** Of so many of the latest ids, the values are fetched too. A crash most likely tears those. */
 const VALUES = 16;
-/** Older values follow for this long. */
-const OLDER_VALUES_MS = 5;
+/** So many older values follow, spread over all. A library has printed all of them anyway. */
+const OLDER_VALUES = 16;
+/** So many writes follow the first on a state. They put a key and delete it. */
+const FURTHER_WRITES = 3;
 const KEPT: Outcome = { is: 'kept' };
 
 /** One start of the store. */
@@ -83,11 +94,15 @@ class Restart {
     const waited = await servers.waitForService(isAnswered, this.#running, this.demand.patienceMs);
     if (waited.is !== 'done' || (this.#seen.is !== 'lost' && this.#seen.is !== 'garbled')) return waited;
     const mayLag = 'staleReads' in driver && driver.staleReads === true;
-    const ms = mayLag ? this.demand.patienceMs : run.settleMs / 4;
+    const { patienceMs, isServerless, isLossKnown } = this.demand;
+    if (isLossKnown) return waited;
+    const ms = mayLag || isServerless ? patienceMs : durations.crashPoints.lagMs(run.settleMs);
     const lost = this.#seen;
-    const again = await this.#until(() => this.#read(), ms);
-    this.hadStaleRead = !mayLag && again.is === 'done';
-    if (this.#isSilent) this.#seen = lost;
+    const again = await (isServerless
+      ? servers.waitUntil(isAnswered, this.#running, ms)
+      : this.#until(() => this.#read(), ms));
+    this.hadStaleRead = !mayLag && this.#hasSeen('kept');
+    if (this.#hasSeen('silent')) this.#seen = lost;
     return again;
   }
 
@@ -95,7 +110,7 @@ class Restart {
   async #readNodes(): Promise<Waited> {
     const { servers, writer } = this.stage;
     const mustHold = catchesUp(servers.driver);
-    const nudgeMs = performance.now() + this.demand.patienceMs / 4;
+    const nudgeMs = performance.now() + durations.crashPoints.nudgeMs(this.demand.patienceMs);
     let hasNudged = false;
     let waiting = this.#running;
     return this.#until(async () => {
@@ -114,7 +129,7 @@ class Restart {
     const spare = this.#running.length - ((asReplicated(this.stage.servers.driver)?.quorum ?? 1) - 1);
     const silent = reads.filter(({ is }) => is === 'silent');
     const lacking = reads.flatMap(({ is, items }) => (is === 'lost' ? [new Set(items)] : []));
-    const items = this.demand.acknowledged.filter(
+    const items = this.demand.owed.ids.filter(
       (id) => silent.length + lacking.filter((ofNode) => ofNode.has(id)).length > spare,
     );
     return items.length === 0 ? KEPT : (silent[0] ?? { is: 'lost', items });
@@ -123,12 +138,17 @@ class Restart {
   async #read(node?: string): Promise<Outcome> {
     const { driver } = this.stage.servers;
     try {
-      const read = await ids.read(driver, node);
+      // A library serves reads that are asked for together by one run of its command.
+      const [read, others] = await Promise.all([
+        ids.read(driver, node),
+        node === undefined ? this.#readOthers() : KEPT,
+      ]);
       const held = new Set(read);
-      const lacking = this.demand.acknowledged.filter((id) => !held.has(id));
+      const lacking = this.demand.owed.ids.filter((id) => !held.has(id));
       const invented = read.filter((id) => !this.demand.wasSent(id));
       if (invented.length > 0) return { is: 'invented', items: invented };
       if (lacking.length > 0) return { is: 'lost', items: lacking };
+      if (others.is !== 'kept') return others;
       return node === undefined && driver.readValue
         ? await this.#readValues(read.filter((id) => hasValue(id, driver)))
         : KEPT;
@@ -137,16 +157,34 @@ class Restart {
     }
   }
 
+  async #readOthers(): Promise<Outcome> {
+    const used = new Set(this.demand.owed.others.map(({ workload }) => workload));
+    const outcomes = await Promise.all([...used].map((workload) => this.#readWorkload(workload)));
+    return outcomes.find(({ is }) => is !== 'kept') ?? KEPT;
+  }
+
+  async #readWorkload(workload: Workload): Promise<Outcome> {
+    const { servers, writer } = this.stage;
+    const read = await workload.read(servers.driver, undefined);
+    const parts = read.filter((item) => workload.isPart?.(item));
+    const invented = read.filter((item) => !parts.includes(item) && !this.demand.wasSent(item));
+    if (invented.length > 0) return { is: 'invented', items: invented };
+    const lacking = lackingIn(read, workload, this.demand.owed);
+    if (lacking.length > 0) return { is: 'lost', items: lacking };
+    // The transactions of other steps have their own check.
+    const torn = parts.filter((part) => writer.hasSent(part.split(' ')[0] ?? '') && servers.run.isChecked('TX-1'));
+    return torn.length > 0 ? { is: 'garbled', items: torn } : KEPT;
+  }
+
   /** A write that was never acknowledged may be listed without a value, but not with another one. */
   async #readValues(listed: readonly string[]): Promise<Outcome> {
     const { driver } = this.stage.servers;
-    const acknowledged = new Set(this.demand.acknowledged);
+    const acknowledged = new Set(this.demand.owed.ids);
     const stateOf = (id: string) =>
       acknowledged.has(id) ? fetchValue(driver, id) : fetchValue(driver, id).catch(() => 'absent');
     const older = [...acknowledged].filter((id) => hasValue(id, driver));
-    const endMs = performance.now() + OLDER_VALUES_MS;
-    let batch = [...older.splice(-VALUES), ...listed.filter((id) => !acknowledged.has(id)).slice(-VALUES)];
-    for (; batch.length > 0; batch = performance.now() < endMs ? older.splice(-VALUES) : []) {
+    const latest = [...older.splice(-VALUES), ...listed.filter((id) => !acknowledged.has(id)).slice(-VALUES)];
+    for (const batch of [latest, this.demand.isServerless ? older : spread(older).slice(0, OLDER_VALUES)]) {
       const states = await Promise.all(batch.map(stateOf));
       const garbled = batch.filter((_, nth) => states[nth] === 'wrong');
       const absent = batch.filter((id, nth) => states[nth] === 'absent' && acknowledged.has(id));
@@ -172,8 +210,8 @@ class Restart {
     };
   }
 
-  get #isSilent(): boolean {
-    return this.#seen.is === 'silent';
+  #hasSeen(is: Outcome['is']): boolean {
+    return this.#seen.is === is;
   }
 }
 
@@ -184,4 +222,25 @@ export async function tryState(stage: Stage, demand: Demand): Promise<Outcome> {
   await stage.servers.stop();
   const remark = 'just after some starts, a read lacked writes that a later read had';
   return outcome.is === 'kept' && restart.hadStaleRead ? { ...outcome, text: remark } : outcome;
+}
+
+/** Starts the nodes, and makes a few writes. A server that ends is started once more. The nodes are left running. */
+export async function takeWrites(stage: Stage, patienceMs: number): Promise<Outcome> {
+  const { servers, writer } = stage;
+  const { nodes } = servers.driver;
+  const restarted = new Set<string>();
+  await servers.start();
+  for (;;) {
+    const waited = await servers.waitForService(writer.write, nodes, patienceMs);
+    if (waited.is === 'done') break;
+    if (waited.is === 'late')
+      return { is: 'unwritable', ...(writer.problem !== undefined && { text: writer.problem }) };
+    const { node } = waited.exit;
+    if (restarted.has(node)) return { is: 'unwritable', ...waited.exit };
+    restarted.add(node);
+    await servers.stop([node]);
+    await servers.start([node]);
+  }
+  await load(stage, { clients: 1, writes: FURTHER_WRITES, syncs: Number.POSITIVE_INFINITY });
+  return KEPT;
 }

@@ -19,6 +19,8 @@ export interface Choice {
   readonly quorum: number;
   /** Whether the others must be able to do without the leader. */
   readonly canLoseLeader: boolean;
+  /** Leaves out the states that need a power loss. */
+  readonly isKillOnly?: boolean;
   /** From 0 to 1. It chooses among the states of a form, and among the forms. */
   readonly offset: number;
   /** States of this form come before all others. */
@@ -38,6 +40,8 @@ export interface RecordingOptions {
   /** How long each sync is held up. */
   readonly delayMs: number;
   readonly failure?: Aim;
+  /** Builds this state of the latest recording first. The new recording is then its follow-up, and does not replace it. */
+  readonly after?: number;
 }
 
 /** The part of a recording whose calls are to fail. */
@@ -50,8 +54,18 @@ export interface Period {
   readonly isNewOnly?: boolean;
 }
 
+/** The parts of a recording by which a compaction is told from plain writes. */
+export interface CompactionMarks {
+  /** The first writes. */
+  readonly plain: Period;
+  /** The call of the driver's `compact`, beside which nothing was written. */
+  readonly asked: Period | undefined;
+}
+
 /** What the kit knows of a recording that has ended. */
 export interface Ending extends Omit<Choice, 'sinceMs'> {
+  /** The instants before this time are left out, since another search has their like. */
+  readonly fromMs?: number | undefined;
   readonly rules: Rules;
   readonly leader: string | undefined;
 }
@@ -65,6 +79,12 @@ export interface Summary {
   readonly firstRound: number;
   /** How many of the first states follow an acknowledgement that seems to have come too early. */
   readonly suspects: number;
+  /** How many of the first states are suspects, or have the form that was asked for. */
+  readonly wanted: number;
+  /** The states on which the store must also take writes. Some are kills beyond those that `states` counts. */
+  readonly toFollow: readonly number[];
+  /** Whether commands run on the folders in the place of servers, so that each read is a start. */
+  readonly isServerless: boolean;
   /** How many of the states have lost one page. */
   readonly withLostPage: number;
   /** The calls that were made to fail. */
@@ -77,6 +97,13 @@ export interface Summary {
   readonly mustBeRepeated: boolean;
 }
 
+/** Why the states of a recording would prove nothing. */
+export interface Obstacle {
+  readonly reason: string;
+  /** The kit has failed to record what it should have. Otherwise the store or the machine does not allow it. */
+  readonly isFailure?: boolean;
+}
+
 /** A state of the latest recording. */
 export interface StateChoice {
   /** Its place in the order of the search, or the end of the recording. */
@@ -85,6 +112,8 @@ export interface StateChoice {
   readonly rule?: 'nothing' | 'everything' | 'all data';
   /** The state as it would be if the syncs that have failed had worked. */
   readonly ifSynced?: boolean;
+  /** It is a state of the latest follow-up. */
+  readonly isFollowUp?: boolean;
 }
 
 /** A state that is now in the folders. */
@@ -99,7 +128,7 @@ export interface Built {
   readonly absent?: string;
 }
 
-/** Each call but `hasFailed`, `terminate` and `exits` needs all servers stopped. */
+/** Each call but `hasFailed`, `countSyncs`, `terminate` and `exits` needs all servers stopped. */
 export interface CrashPointCalls {
   /** Remembers the folders. Gives the reason if crash points cannot be tried on them. */
   save(): string | undefined;
@@ -111,12 +140,16 @@ export interface CrashPointCalls {
   restoreFirst(): boolean;
   /** Puts back the folders as they were when the latest recording began. False if there is no such way to hit a call. */
   rewind(aim: Aim): boolean;
-  /** Records the programs that are started from now on. */
-  record(options: RecordingOptions): void;
+  /** Records the programs that are started from now on. Gives the state on which a follow-up begins. */
+  record(options: RecordingOptions): Built | undefined;
   /** Whether the call that is to fail in this recording has done so. */
   hasFailed(): boolean;
-  /** Ends the recording, and enumerates its states. Gives a sentence instead if it has missed something. */
-  finish(ending: Ending): Summary | string;
+  /** The most syncs that this recording has of one node so far. The start of a program counts as several. */
+  countSyncs(): number;
+  /** Whether the latest recording shows that logs were rotated or compacted. */
+  showsCompaction(marks: CompactionMarks): boolean;
+  /** Ends the recording, and enumerates its states. */
+  finish(ending: Ending): Summary | Obstacle;
   /** Makes the calls of the latest recording the points that can fail, and gives the form of each. */
   planFailures(period: Period): readonly string[];
   /** Among the first so many states, one that has lost the end of something and no page amid it. */

@@ -12,7 +12,12 @@ export interface FailedState {
   readonly isPowerLoss: boolean;
   /** The call whose failure is to blame. */
   readonly failedCall?: string | undefined;
-  readonly symptom: 'lost' | 'garbled' | 'unreadable';
+  /** Whether it has taken two crashes, with writes between them. */
+  readonly isAfterRestart: boolean;
+  /** With `stale`, only overwrites or deletions are lost. */
+  readonly symptom: 'lost' | 'stale' | 'garbled' | 'unreadable' | 'unwritable';
+  /** The keys that were overwritten or deleted, each with the values that it may have. An empty one stands for none. */
+  readonly keys: readonly { readonly key: string; readonly values: readonly string[] }[];
   /** The ids whose values are compared. */
   readonly written: readonly string[];
   /** What the read has returned although nobody wrote it. */

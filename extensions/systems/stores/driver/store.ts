@@ -76,7 +76,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   repair?(): Promise<unknown>;
   /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. `false` says that the log has stayed. */
   compact?(): Promise<unknown>;
-  /** For how long each search of `crash-points` tries states. With it, all searches run, as if the fault were named. */
+  /** For how long each search of `crash-points` goes on beyond its required states. With it, all searches run, as if the fault were named. */
   readonly crashPointsMs?: number;
   /** Lets `crash-points` try all that POSIX allows, and not only what ext4, XFS or btrfs do. */
   readonly strictPosix?: boolean;

@@ -8,9 +8,9 @@ import * as fc from 'fast-check';
 import { between, flag, oneOf, optional, text } from '../../../../model/util/schema.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
-import { wasSearched } from '../crashPoints/check.ts';
-import { restartsUnaided } from '../crashPoints/design.ts';
-import { failsCalls, type Search, searches } from '../crashPoints/observations.ts';
+import { propertiesOfSearch, wasSearched } from '../crashPoints/check.ts';
+import { isThorough, promisesPower, restartsUnaided } from '../crashPoints/design.ts';
+import { failsCalls, isRequired, type Search, searches } from '../crashPoints/observations.ts';
 import { expectService, searchCrashPoints } from '../crashPoints/search.ts';
 import { appliesTo, titleOf } from '../crashPoints/searches.ts';
 import { serviceOn } from '../crashPoints/service.ts';
@@ -19,8 +19,9 @@ import { asSharded } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
-/** For how long a step tries states, among all faults and where this one is named. */
-const SEARCH_MS = { usual: 3000, named: 8000 };
+/** So many states or calls are tried in a random scenario. */
+const RANDOM_SAMPLE = 8;
+const LARGEST_SAMPLE = 100_000;
 const LONGEST_MS = 86_400_000;
 
 /** What all faults together have time for. Of the ways in which a node gets a copy, only the first that applies is taken. */
@@ -42,6 +43,11 @@ const thorough: readonly Search[] = [
   'first-start',
 ];
 
+/** A stored finding is replayed on the states of its form, whatever the driver promises. */
+function needsPowerLoss(form = ''): boolean {
+  return form.includes(' lost between ') && !form.includes('nothing lost between ');
+}
+
 async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const { driver, run } = nodes;
@@ -50,10 +56,12 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
   await cluster.quiesce();
   await searchCrashPoints(driver, run, () => nodes.stop(driver.nodes, name, 'stopped for crash points'), {
     search: step.during ?? 'writes',
-    ms: step.ms ?? driver.crashPointsMs ?? SEARCH_MS.usual,
+    ms: step.ms ?? driver.crashPointsMs ?? 0,
+    sample: step.sample,
     pick: step.pick ?? 0,
     form: step.form,
     isStrict: step.strictPosix ?? driver.strictPosix ?? false,
+    isKillOnly: !promisesPower(driver) && !needsPowerLoss(step.form),
     isOptional: step.optional ?? false,
   });
   await nodes.start(driver.nodes);
@@ -70,6 +78,7 @@ const action: Action<SearchParameters> = {
     schema: {
       during: optional(oneOf(searches)),
       ms: optional(between(0, LONGEST_MS)),
+      sample: optional(between(1, LARGEST_SAMPLE)),
       pick: optional(between(0, LARGEST_PICK)),
       form: optional(text(2000)),
       strictPosix: optional(flag),
@@ -87,10 +96,10 @@ const action: Action<SearchParameters> = {
 const stepOf = (parameters: SearchParameters): CrashPointsStep => ({ do: name, nodes: ['node1'], ...parameters });
 
 function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
-  const isOptional = during !== 'writes' && during !== 'failed-calls';
+  const isOptional = !isRequired(during);
   const step = stepOf({ during, ...(isOptional && { optional: true }) });
   return {
-    properties: failsCalls(during) ? ['DK-4'] : ['DK-1', 'DK-2', 'DK-3'],
+    properties: propertiesOfSearch(during),
     situation: wasSearched(during),
     isOptional,
     scenarios: [{ name: `crash points: ${during}`, steps: [step] }],
@@ -99,24 +108,25 @@ function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
 
 function goals(driver: Store): readonly FixedGoal<Store, CrashPointsStep>[] {
   const possible = (search: Search): boolean => appliesTo(search, driver);
-  const isBrief = driver.crashPointsMs === undefined;
-  return (isBrief ? brief.flatMap((some) => some.find(possible) ?? []) : thorough.filter(possible)).map(goalOf);
+  return (isThorough(driver) ? thorough.filter(possible) : brief.flatMap((some) => some.find(possible) ?? [])).map(
+    goalOf,
+  );
 }
 
 /** A search restarts all nodes a dozen times. Where that is slow by design, it would use up the time of the other faults. */
 function obstacle(driver: Store): string | undefined {
   const isQuick = !asSharded(driver) && restartsUnaided(driver);
-  if (isQuick || driver.crashPointsMs !== undefined) return undefined;
+  if (isQuick || isThorough(driver)) return undefined;
   return `each restart of such a cluster takes long; add ${name} to --nemesis`;
 }
 
 /** Only a search that was asked for at length takes part in the random scenarios. */
 function aloneAtRandom(driver: Store): fc.Arbitrary<CrashPointsStep> | undefined {
-  if (driver.crashPointsMs === undefined) return undefined;
+  if (!isThorough(driver)) return undefined;
   const during = fc.constantFrom(...thorough.filter((search) => appliesTo(search, driver)));
   return fc
     .noShrink(fc.record({ during, pick: fc.nat(LARGEST_PICK) }))
-    .map((drawn) => stepOf({ ...drawn, optional: true }));
+    .map((drawn) => stepOf({ ...drawn, sample: RANDOM_SAMPLE, optional: true }));
 }
 
 /** A crash at each file operation, and a failure of each write and sync. `crashPoints/search.ts` tells how. */
@@ -125,10 +135,9 @@ export const crashPoints: Fault = {
   title: 'a crash at each file operation, and failed writes and syncs',
   state: 'stopped for the search of crash points',
   needs: ['crashPoints'],
-  promisedWith: 'power',
   supply: {
     obstacle: straceObstacle,
-    whenNamed: { crashPointsMs: SEARCH_MS.named },
+    whenNamed: { crashPointsMs: 1 },
     methods: (machine, { nodes }) => ({ crashPoints: serviceOn(machine, nodes) }),
   },
   actions: [action],

@@ -4,6 +4,10 @@
  */
 
 import type { Nodes } from '../cluster/nodes.ts';
+import { asReplicated } from '../driver/design.ts';
+import type { Store } from '../driver/store.ts';
+import { stepsOf, wasInForce } from '../goals/goals.ts';
+import { rolesOf, type StoreGoal, scenario, write } from '../goals/shorthands.ts';
 import type { Fault } from './fault.ts';
 
 const name = 'freeze';
@@ -11,6 +15,13 @@ const name = 'freeze';
 async function suspend(nodes: Nodes, node: string): Promise<void> {
   await nodes.run.call({ method: 'freeze', node, args: [true] }, () => nodes.driver.freeze?.(node, true));
   nodes.begins({ fault: name, nodes: [node], text: 'frozen', effect: 'frozen' });
+}
+
+/** A store with a quorum shows that its nodes were frozen by refusing writes. Any other shows it only by answering no read. */
+function goals(driver: Store): readonly StoreGoal[] {
+  if (asReplicated(driver)) return [];
+  const scenarios = scenario('all nodes freeze', write, stepsOf(name)(...rolesOf(driver)), { do: 'read' });
+  return [{ properties: ['DU-1', 'WQ-12'], situation: wasInForce(name), scenarios }];
 }
 
 /** Nodes are suspended, and their connections stay open. */
@@ -42,4 +53,5 @@ export const freeze: Fault = {
     },
   ],
   end: (nodes) => nodes.resume(nodes.outages.nodes('frozen')),
+  goals,
 };

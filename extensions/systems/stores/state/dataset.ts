@@ -28,9 +28,16 @@ export function someOf(names: readonly string[]): string {
   return names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 }
 
+const DELETION = 'the deletion of ';
+
+/** Whether {@link nameOf} has given this name to a deletion. */
+export function isDeletion(name: string): boolean {
+  return name.startsWith(DELETION);
+}
+
 /** Such as `w7`, `k2=v9` or `the deletion of k2`. */
 export function nameOf({ key, item }: Change): string {
-  return item ?? `the deletion of ${key}`;
+  return item ?? `${DELETION}${key}`;
 }
 
 /** What the application, or one node, has answered last. */

@@ -13,8 +13,8 @@ export const expiry: Workload = {
   writeMethods: ['writeExpiring'],
   writers: 1,
   restMs: 100,
-  writes(store) {
-    let count = 0;
+  writes(store, numberedAfter = 0) {
+    let count = numberedAfter;
     return () => {
       const [key, ttlMs = 0] = [`x${++count}`, livesMs[count % livesMs.length]];
       return { method: 'writeExpiring', args: [key, ttlMs], send: () => store.writeExpiring?.(key, ttlMs) };

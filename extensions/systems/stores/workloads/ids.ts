@@ -15,8 +15,8 @@ export const ids: Workload = {
   needs: [],
   writeMethods: ['write'],
   writers: 4,
-  writes(store) {
-    let count = 0;
+  writes(store, numberedAfter = 0) {
+    let count = numberedAfter;
     return () => {
       const id = `w${++count}`;
       return { method: 'write', args: [id], send: () => writeId(store, id) };

@@ -17,9 +17,11 @@ interface LiveKey {
 }
 
 /** A key is written again only after an acknowledgement: a write with another outcome may still arrive. */
-function writes(store: Store): (wish?: Wish) => NextWrite {
+function writes(store: Store, numberedAfter = 0): (wish?: Wish) => NextWrite {
   const waiting: LiveKey[] = [];
-  let [turn, count, isServing] = [0, 0, true];
+  let turn = numberedAfter;
+  let count = numberedAfter;
+  let isServing = true;
   const choose = (wish: Wish | undefined): LiveKey => {
     // Old keys lie in older files and snapshots than recent ones. An outage must not use them up.
     const isRewrite = wish !== 'new key' && isServing && turn % 2 === 0;

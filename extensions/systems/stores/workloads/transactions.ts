@@ -18,8 +18,9 @@ export function sharedRowsOf(id: string): number | undefined {
   return id.startsWith('u') ? Math.ceil(Number(id.slice(1)) / SHARERS) : undefined;
 }
 
-function writes(store: Store): (wish?: Wish) => NextWrite {
-  let [alone, contending] = [0, 0];
+function writes(store: Store, numberedAfter = 0): (wish?: Wish) => NextWrite {
+  let alone = numberedAfter;
+  let contending = numberedAfter;
   return (wish) => {
     const id = wish === 'shared rows' ? `u${++contending}` : `t${++alone}`;
     const shared = sharedRowsOf(id);

@@ -32,8 +32,8 @@ export interface Workload {
   readonly writers: number;
   /** How long each of them rests after a write, so that the workload takes little from the others. */
   readonly restMs?: number;
-  /** Gives the writes for one open system. */
-  writes(store: Store): (wish?: Wish) => NextWrite;
+  /** Gives the writes for one open system. Their keys and items are numbered from one after `numberedAfter`, or from 1. */
+  writes(store: Store, numberedAfter?: number): (wish?: Wish) => NextWrite;
   /** The method that reads as the application does, or the copy of a node. */
   readMethod(node: string | undefined): string;
   /** @throws DriverError for an answer of the wrong form. */

@@ -1,0 +1,59 @@
+/** Mutants of the kit, each without the injection of one fault. No certificate may then claim that fault. */
+import { describe, expect, test } from 'vitest';
+import { membersIn } from '../../drivers/wrappers.ts';
+import type { Design } from '../../testing/generated/design.ts';
+import { replicatedStore } from '../../testing/generated/soundStore.ts';
+import { forgetting } from '../../testing/singleNode.ts';
+import { check } from '../../testing/verdicts.ts';
+import { FAULT as CRASH_POINTS } from '../crashPoints/step.ts';
+import type { Store } from '../driver/store.ts';
+import { plain } from '../kind.ts';
+import { faults } from './index.ts';
+
+const design: Design = {
+  layout: 'failover',
+  size: 3,
+  repair: 'at once',
+  hasLocalRead: false,
+  hasKeys: false,
+  hasValues: false,
+  withoutQuorum: 'fails',
+  client: 'in turn',
+  callMs: 400,
+  recoveryMs: 500,
+};
+
+/** The same store, with a driver that declares no quorum. */
+const asPlain = (driver: Store): Store => Object(membersIn(plain, driver));
+
+/** The mutants of crash points need real files, and are in `crashPoints/libraries.long.test.ts`. */
+const injections = faults
+  .filter(({ name }) => name !== CRASH_POINTS)
+  .map(({ name, title, needs: [method = 'stop'] }) => ({ name, method, nemesis: title ? name : 'none' }));
+
+describe.each([
+  ['with a quorum', () => replicatedStore(design)],
+  ['without one', () => asPlain(replicatedStore(design))],
+])('a store %s', (_, open) => {
+  test.each(injections)('does not conform if $method does nothing', async ({ name, method, nemesis }) => {
+    const mutant = () => ({ ...open(), [method]: async () => {} });
+    const { verdict, totals } = await check(mutant, { nemesis, bail: true, shrinkExecutions: 0 });
+    // A store that cannot fill an empty disk gets no damaged file, and its certificate names none.
+    const isClaimed = totals?.faults.some((fault) => fault.name === name);
+    expect({ verdict, isClaimed }).not.toEqual({ verdict: 'conforms', isClaimed: true });
+    if (name !== 'corruption') expect(verdict).not.toBe('conforms');
+  });
+});
+
+test('a single node that is never killed gets no verdict', async () => {
+  const { readNode: _, ...single } = asPlain(forgetting(() => false));
+  const result = await check(() => ({ ...single, stop: async () => {} }));
+  expect(result.verdict).toBe('unknown');
+  expect(result.properties.map(({ reason }) => reason)).toContainEqual(expect.stringContaining('did not strike'));
+});
+
+test('an injection that throws leaves no verdict, also if the user has not named its fault', async () => {
+  const cutPower = () => Promise.reject(new Error('no such device'));
+  const { verdict, interrupted } = await check(() => ({ ...replicatedStore(design), cutPower }));
+  expect([verdict, interrupted?.message]).toEqual(['unknown', expect.stringContaining('no such device')]);
+});
