@@ -82,8 +82,10 @@ function resultOf(cost: Cost | undefined): string {
   return `${order} ${cost.text.replace(/\d[\d.,]*( (ms|s|min)\b)?/g, '')}`;
 }
 
+/** Rows that are folded take the shortest of their names. */
 function nameOf(record: CaseRecord, incidents: readonly Incident[]): string {
-  const { happened = '', times = 1 } = incidents[0] ?? {};
+  const { happened = '', times = 1 } =
+    incidents.toSorted((one, other) => one.happened.length - other.happened.length)[0] ?? {};
   const name = inOwnWords(record, happened);
   if (incidents.length > 1) return `${name}, and ${incidents.length - 1} more like it`;
   return times <= 1 ? name : `${name} (${figure(times)} times)`;

@@ -4,7 +4,7 @@ import type { Cost } from '../../../../engine/search/index.ts';
 import { figure } from '../../../../reports/cases/figures.ts';
 import { WRITES_LOST } from '../../../../reports/cases/incidents.ts';
 import type { CheckContext, CostProof } from '../../history/checker.ts';
-import { isNote, type Outcome, type Trial } from './observations.ts';
+import { isNote, type Outcome, propertyOf, type Trial } from './observations.ts';
 
 type Cell = Omit<Cost<CostProof>, 'column' | 'evidence'>;
 
@@ -36,8 +36,12 @@ function recoveryCell({ is, node }: Outcome): Cell {
 export function addToRow(context: CheckContext, trial: Trial, line: number, mayLose: boolean): void {
   if (isNote(trial)) return;
   const evidence = { lines: [line] };
+  const broken = propertyOf(trial);
+  const recovery = recoveryCell(trial.outcome);
+  // A store that conforms may have such a row, which then says why that is no violation.
+  const excuse = broken === undefined || context.isChecked(broken) ? '' : ` (${broken} is not checked)`;
   context.incident(trial.hasFailedCall ? 'a write or sync failed' : 'a crash hit a file operation', [
     { column: WRITES_LOST, ...lostCell(trial.outcome, mayLose), evidence },
-    { column: 'back to normal', ...recoveryCell(trial.outcome), evidence },
+    { column: 'back to normal', ...recovery, text: recovery.text + excuse, evidence },
   ]);
 }
