@@ -401,6 +401,8 @@ export const durations = {
     beyondMs: (lostMs: number) => 1.2 * lostMs + 500,
     /** An aimed fault comes this long before the expected save, which the kit knows only to a few writes. */
     beforeSaveMs: 120,
+    /** Where the kit cannot see a node rejoin, it gives the node about as long as the store takes to notice its absence. */
+    rejoinMs: (settleMs: number, answerMs: number) => Math.min(settleMs, Math.max(settleMs / 4, answerMs)),
     /** A measurement waits this long for a node that is slow to return. The deadline for that node is the verdict's. */
     stragglerMs: (settleMs: number) => settleMs / 4,
   },

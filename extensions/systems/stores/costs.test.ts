@@ -133,6 +133,44 @@ describe('a row', () => {
     expect(row(result, 'all nodes crashed')?.[0]).toBe('unknown: nothing can be read');
   });
 
+  test('does not blame one fault for a node that has not rejoined after the one before', async () => {
+    const open = (): Store => {
+      const ids: string[] = [];
+      const readyMs = new Map([
+        ['a', 0],
+        ['b', 0],
+      ]);
+      let leader = 'a';
+      let failoverAtMs: number | undefined;
+      const otherThan = (node: string): string => (node === 'a' ? 'b' : 'a');
+      const serves = async (): Promise<boolean> => {
+        await pause(100);
+        if (failoverAtMs === undefined || performance.now() < failoverAtMs) return failoverAtMs === undefined;
+        leader = otherThan(leader);
+        failoverAtMs = undefined;
+        return true;
+      };
+      return {
+        nodes: ['a', 'b'],
+        settleMs: 30_000,
+        write: async (id) => ((await serves()) && ids.push(id) ? 'ok' : 'failed'),
+        read: async () => ((await serves()) ? [...ids] : Promise.reject(new Error('no leader'))),
+        async stop(node) {
+          // A node can take over only once it has had its copy for a while.
+          const hasSuccessor = (readyMs.get(otherThan(node)) ?? 0) <= performance.now();
+          if (node === leader) failoverAtMs = hasSuccessor ? performance.now() + 6000 : Number.POSITIVE_INFINITY;
+        },
+        async start(node) {
+          readyMs.set(node, performance.now() + 5000);
+          if (node === leader) failoverAtMs = undefined;
+        },
+        close: async () => {},
+      };
+    };
+    const result = await check(open, { scenarios: ['each node crashes'] });
+    expect(row(result, 'one node crashed')?.[1]).toMatch(/^up to 6(\.\d)? s$/);
+  });
+
   test('says that one node loses everything with its disk, which only a budget for that makes a violation', async () => {
     const resultWith = (budget: NonNullable<Store['budget']>) =>
       check(() => ({ ...forgetting(() => false), budget }), crash);

@@ -5,6 +5,7 @@
 
 import { durations } from '../../../host/durations.ts';
 import type { Run } from '../../history/run.ts';
+import { asSharded } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { StoreStep } from '../goals/step.ts';
 import { NEXT_ROUND } from '../state/losses.ts';
@@ -21,6 +22,10 @@ export class Measuring {
   #faultMs = 0;
   /** Whether the fault of this round is aimed at an instant, and must not wait. */
   #isAimed = false;
+  /** The longest that the store has taken to answer a fault. */
+  #answerMs = 0;
+  /** Whether the last fault has left other nodes running, which the node that it has hit must rejoin. */
+  #mustRejoin = false;
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
 
@@ -69,6 +74,8 @@ export class Measuring {
       await run.until(isOver, Math.max(reaction.leftMs, this.#faultMs));
       if (reaction.isAnswered) await run.sleep(durations.table.afterAnswerMs(run.settleMs));
     });
+    if (reaction.isAnswered) this.#answerMs = Math.max(this.#answerMs, reaction.lastedMs);
+    this.#mustRejoin = !reaction.isHopeless;
     run.observe('faults have lasted', reaction.isAnswered);
   }
 
@@ -84,6 +91,7 @@ export class Measuring {
       await cluster.recover('and count');
       const isDecided = !run.isMeasuring && (run.isFailing || rounds.hasLost);
       if (isDecided || rounds.nextFrom(run.atMs) === undefined || !(await this.#comesToRest())) break;
+      await this.#awaitRejoin();
       run.observe(NEXT_ROUND, true, 'the fault is repeated');
       await cluster.roles.assign();
       await cluster.startLoad();
@@ -95,6 +103,16 @@ export class Measuring {
     }
     this.#faultMs = 0;
     this.#isAimed = false;
+    if (rounds.includes(run.step + 1) && !rounds.hasLost && !run.isFailing) await this.#awaitRejoin();
+    this.#mustRejoin = false;
+  }
+
+  /** A fault that came before the last node has rejoined would be charged with the cost of both. */
+  async #awaitRejoin(): Promise<void> {
+    const { run } = this;
+    const { driver } = this.cluster.nodes;
+    const isHidden = driver.readNode === undefined && asSharded(driver) === undefined;
+    if (this.#mustRejoin && isHidden) await run.sleep(durations.table.rejoinMs(driver.settleMs, this.#answerMs));
   }
 
   /** The check of the data would end a scenario that has lost writes, so its nodes only have to catch up. */

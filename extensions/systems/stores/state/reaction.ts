@@ -63,9 +63,14 @@ export class Reaction implements View {
     return this.isAnswered || this.isHopeless || this.leftMs <= 0;
   }
 
+  /** For how long the faults have been as they are. */
+  get lastedMs(): number {
+    return this.#nowMs - this.#changed.atMs;
+  }
+
   /** For how much longer the faults must last if nothing answers them. */
   get leftMs(): number {
-    return this.#changed.atMs + this.#lastingMs - this.#nowMs;
+    return this.#lastingMs - this.lastedMs;
   }
 
   /** Whether the faults have hit a leader that the others may replace. */
