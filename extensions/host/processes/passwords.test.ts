@@ -57,6 +57,7 @@ test.each([
   'pg_dump --no-password shop',
   'restic --password-file /run/key backup',
   'initdb --auth trust',
+  'celery flower --basic-auth=:',
   'docker exec -u 999:999 db ls',
   'redis-cli -u redis://db:6379 ping',
   'redis-cli -a "$REDIS_PASSWORD" ping',

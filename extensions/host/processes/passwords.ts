@@ -21,8 +21,11 @@ const DEEPEST_SCRIPT = 4;
 /** How the name of an option, a variable or a header ends if its value is a password. */
 const NAME =
   /(?:pass(?:word|wd|phrase)?|[\w-]pwd|secret|token|auth|(?:secret|api|access|account|encryption|master)[-_]?key)$/i;
-/** Values that say whether or how a password is asked for. MySQL logs "(using password: YES)". */
-const NO_PASSWORD = /^(|yes|no|true|false|on|off|0|1|none|trust|peer|md5|scram-sha-256)\)?$/i;
+/**
+ * Values that say whether or how a password is asked for, and the sign that is left of `USER:PASSWORD` if both are
+ * empty. MySQL logs "(using password: YES)".
+ */
+const NO_PASSWORD = /^(\W?|yes|no|true|false|on|off|0|1|none|trust|peer|md5|scram-sha-256)\)?$/i;
 
 /** Options whose names do not tell that they take a password, by the programs that have them. */
 const OPTIONS: readonly (readonly [program: RegExp, option: string])[] = [
