@@ -124,7 +124,7 @@ write_while_full() {
     for number in $(seq 9 $(($2 - 1))); do send "$number"; done
     sync -f "$DATA"
     [ "$way" != failed-sync ] || fallocate --dig-holes "$image"
-    for _ in 1 2 3; do cat /dev/zero >>"$1" 2>/dev/null; sync -f "$1"; done
+    for size in 1M 4096 4096; do dd if=/dev/zero bs=$size >>"$1" 2>/dev/null; sync -f "$1"; done
     send "$2"
     rm "$1"
     for number in $(seq $(($2 + 1)) $(($2 + $3))); do send "$number"; done
