@@ -61,16 +61,10 @@ export function lossRowsIn(record: Searched): readonly Incident[] {
   return isBroken ? incidentsIn(record).filter(hasUnacceptedLoss) : [];
 }
 
-/** The faults at which a server ends by itself. The others end it by force, which its owner may well leave to an operator. */
-const ENDS_BY_ITSELF = ['disk-full', 'corruption'];
-
-/** Whether the lack of a restart policy has kept a server down. A file that keeps its promises is not blamed for a kill. */
+/** Whether the lack of a restart policy has kept a server down. A file that keeps its promises may leave that to an operator. */
 export function needsRestarts(record: Searched): boolean {
   const violates = record.result.findings.some(({ status }) => status === 'violation');
-  return incidentsIn(record).some(
-    ({ costs, fault = '' }) =>
-      costs.some(({ needsRestart }) => needsRestart) && (violates || ENDS_BY_ITSELF.includes(fault)),
-  );
+  return violates && incidentsIn(record).some(({ costs }) => costs.some(({ needsRestart }) => needsRestart));
 }
 
 function harmOfFinding(finding: CaseFinding<DescribedCase>): Harm {
