@@ -2,7 +2,7 @@
 import { appendFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { effort, isWhole, testSeed } from '../../../../adapters/testing/effort.ts';
+import { isWhole, testSeed } from '../../../../adapters/testing/effort.ts';
 import { type JudgedCell, judgeCells } from './cells.ts';
 import { searchAccounted } from './search.ts';
 import { accountedStore, stores } from './store.ts';
@@ -11,7 +11,7 @@ import { judgeTimed } from './timed/judge.ts';
 
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 300 : 10));
 /** Default runs take three times as long as the scenarios of the table. They add the rows of brief and of mixed faults. */
-const isDefaultRun = effort > 1;
+const isDefaultRun = process.env.TABLETPROOF_TEST_DEFAULT_RUNS === '1';
 const sampling = { seed: testSeed, numRuns, unbiased: true, endOnFailure: true };
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;

@@ -41,11 +41,14 @@ export async function judgeTimed(design: TimedDesign, seed: number, isWhole: boo
     worstOf: (...hit) => worstOf(design, ...hit),
   });
   const accusations = isSound(design) ? findings.filter(({ status }) => status === 'violation') : [];
+  // Only a default run can say that a budget is kept, so one follows where the table has not refuted that.
+  const isInDoubt = design.budget !== undefined && verdict !== 'violates' && !isWhole;
+  const last = isInDoubt ? await searchAccounted(() => timedStore(design), seed, true) : { verdict };
   const errors = [
     ...cells.flatMap(({ row, column, text, errors: own }) =>
       own.map((error) => `${row}, ${column}: "${text}": ${error}`),
     ),
-    ...keptWrongly(design, table, isWhole && verdict === 'conforms'),
+    ...keptWrongly(design, table, last.verdict === 'conforms'),
     ...accusations.map(({ failure, source }) => `a sound store is accused in "${source}": ${failure.message}`),
   ];
   return { verdict, cells, errors };
