@@ -26,6 +26,8 @@ export const durations = {
     nextSecondMs: 1020,
     /** A second run that is silent for so much longer than a clean run takes is waiting for the lock of the first. */
     overlapPatience: (cleanRunMs: number) => 500 + 1.5 * cleanRunMs,
+    /** A second run that polls for a lock is never silent, and is not waited for longer than this. */
+    longestOverlap: (patienceMs: number) => 3 * patienceMs,
     /** A run is held for so long while its source changes. A writer that takes longer waits for a lock of the job. */
     writerPatienceMs: 4000,
     /** The kit's own SQLite writer waits this long for a lock, and so gives up before the run goes on. */
@@ -352,6 +354,8 @@ export const durations = {
     closeMs: 8000,
     /** How often the kit looks whether its time is over, and whether a server has ended. */
     pollMs: 50,
+    /** A driver in a process of its own reports ended servers twice as often as the kit looks for them. */
+    tellExitsMs: 25,
     /** A new system gives the cleaner history, so one that starts faster than this is replaced after any failure. */
     slowStartMs: 5000,
     /** A system that is slow to start, such as one in many containers, is also slow to remove. */

@@ -252,7 +252,7 @@ export class CalledJob implements Job {
     const second = this.#start();
     this.#started.push(second);
     const patienceMs = durations.backups.overlapPatience(this.#cleanRunMs);
-    const endMs = performance.now() + 3 * patienceMs;
+    const endMs = performance.now() + durations.backups.longestOverlap(patienceMs);
     for (let ms = patienceMs; ms >= 1; ms = Math.min(requests.latestMs + patienceMs, endMs) - performance.now())
       if ((await this.#run.within(ms, () => second)).is !== 'pending') return;
   }

@@ -1,6 +1,8 @@
 // Runs a driver inside namespaces, for `drivers/isolated.ts`. The namespaces end with this process.
+
 import { serialize } from 'node:v8';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { durations } from '../../host/durations.ts';
 import { Machine } from '../../host/machine.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import { forwardSecrets } from '../../host/processes/secrets.ts';
@@ -8,8 +10,6 @@ import { batching, type DriverFile, type Notice, type Request, type Service } fr
 import { equipmentFor, type Members, membersIn, supplied } from '../drivers/supply.ts';
 import { withCauses } from '../history/run.ts';
 import { type LoadedDriver, loadDriver } from './load.ts';
-
-const EXITS_MS = 25;
 
 let loaded: LoadedDriver | undefined;
 let scope = new Scope();
@@ -77,7 +77,7 @@ async function answer([id, method, args]: Request): Promise<void> {
 }
 
 forwardSecrets((value) => tell(['secret', value]));
-setInterval(tellExits, EXITS_MS);
+setInterval(tellExits, durations.runner.tellExitsMs);
 process.on('message', (requests: readonly Request[]) => requests.forEach(answer));
 process.on('uncaughtException', (error) => tell(['uncaught', messageOf(error)]));
 process.on('disconnect', () => process.exit());

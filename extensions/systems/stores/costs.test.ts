@@ -171,6 +171,28 @@ describe('a row', () => {
     expect(row(result, 'one node crashed')?.[1]).toMatch(/^up to 6(\.\d)? s$/);
   });
 
+  test('gives only a lower bound if the end of a fault has moved a leader that the kit cannot see', async () => {
+    const open = (): Store => {
+      const ids: string[] = [];
+      let electedAtMs = 0;
+      return {
+        nodes: ['a', 'b'],
+        settleMs: 20_000,
+        write: (id) => pause(100).then(() => (performance.now() >= electedAtMs && ids.push(id) ? 'ok' : 'failed')),
+        read: () => pause(100).then(() => [...ids]),
+        stop: async () => {},
+        start: async () => {},
+        close: async () => {},
+        // A node that is resumed forces an election, so the next freeze may again miss the leader.
+        async freeze(_, isFrozen) {
+          if (!isFrozen) electedAtMs = performance.now() + 2000;
+        },
+      };
+    };
+    const result = await check(open, { scenarios: ['each node freezes'] });
+    expect(row(result, 'one node froze')?.[1]).toMatch(/^at least [12]/);
+  });
+
   test('says that one node loses everything with its disk, which only a budget for that makes a violation', async () => {
     const resultWith = (budget: NonNullable<Store['budget']>) =>
       check(() => ({ ...forgetting(() => false), budget }), crash);
@@ -210,6 +232,12 @@ describe('the scenarios of the table', () => {
     const [quick, slow] = [await runWith(0), await runWith(6000)];
     expect([quick.clusters, slow.clusters, slow.kinds]).toEqual([2, 1, ['acknowledged write lost']]);
     expect(Math.abs(slow.lost - quick.lost)).toBeLessThan(quick.lost / 5);
+  });
+
+  test('do not share a cluster whose former leader has not rejoined', long, async () => {
+    const open = () => pause(6000).then(() => asynchronousStore({ ...lossy, startMs: 15_000 }));
+    const result = await check(open, { scenarios: tableScenarios.slice(0, 2), shrinkExecutions: 0 });
+    expect(new Set(result.summaries?.flatMap(({ purpose, file }) => (purpose === 'search' ? file : []))).size).toBe(2);
   });
 
   test('keep a leader cut off until a slow election has replaced it', long, async () => {

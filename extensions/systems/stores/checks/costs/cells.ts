@@ -104,12 +104,14 @@ export interface StallingFault {
   readonly wasHopeless: boolean;
   /** Whether its row collects faults of all sorts. Such a stall must not hide the longer ones that the store has caused. */
   readonly isMixed: boolean;
+  /** Whether it has hit some nodes of a cluster whose leader the kit cannot ask for. */
+  readonly hasHiddenRoles: boolean;
 }
 
 /** @param hasGivenUp whether the kit has waited in vain for the store to serve again. */
 export function stallCell(
   stall: Stall,
-  { began, ended, isLasting, wasHopeless, isMixed }: StallingFault,
+  { began, ended, isLasting, wasHopeless, isMixed, hasHiddenRoles }: StallingFault,
   hasGivenUp: boolean,
 ): Cell {
   const { from, to, atLeastMs } = stall;
@@ -133,5 +135,8 @@ export function stallCell(
   // A fault that was ended at once has not made the clients wait for its end.
   if (hasOutlasted && isLasting && ended.atMs - from.atMs > Math.max(ms / 2, durations.table.precisionMs(0)))
     return lowerBound('at least', 0);
+  // An election at the end of one fault may move the leader to a node that has had its turn, so that no fault hits it.
+  const mayHaveMovedLeader = ended !== undefined && to.line > ended.line && ms >= durations.table.noticeableStallMs;
+  if (hasHiddenRoles && isLasting && !isMixed && mayHaveMovedLeader) return lowerBound('at least', ms - atLeastMs);
   return timeCell(cell(`up to ${seconds(ms)}`, ms, ...lines), atLeastMs, ms);
 }

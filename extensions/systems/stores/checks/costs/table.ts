@@ -14,7 +14,7 @@ import { situations } from '../../goals/situations.ts';
 import { Data } from '../../state/data.ts';
 import { isWithinBudget, type Loss, Losses, NEXT_ROUND } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
-import { outlook, toleratedOutages } from '../../state/quorum.ts';
+import { isLeaderless, outlook, toleratedOutages } from '../../state/quorum.ts';
 import { Reaction } from '../../state/reaction.ts';
 import { Rounds } from '../../state/rounds.ts';
 import { type Moment, type Stall, Stalls } from '../../state/stalls.ts';
@@ -204,6 +204,7 @@ class Table {
         isLasting: last.isLasting === true,
         wasHopeless: this.#hopeless.has(last),
         isMixed: this.#episodes.isMixed,
+        hasHiddenRoles: isLeaderless(this.driver) && last.nodes.size < this.#outages.members.length,
       };
       return stallCell(stall, fault, ending === 'no service');
     });
