@@ -17,7 +17,7 @@ A bug that needs more than the goal describes, such as a race or a tenth write, 
 
 const limits = `## Limits
 
-- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. A running StarRocks cluster gets no additional scenarios. It gets the other fixed scenarios, and [scripted scenarios](../../engine/realTime/README.md#scripted-scenarios) that are written for real time.
+- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. A running StarRocks cluster gets no additional scenarios. It gets the other fixed scenarios, and [scripted scenarios](../../engine/realTime/README.md#scripted-scenarios) that allow for its unpredictable timing.
 - On a running cluster, the fixed scenarios need three backends, and **they crash all of those backends at once**. \`--without crashBackend\` prevents that, but the promises concerned then stay \`unknown\`.
 - If the kit starts two clusters, it runs the fixed scenarios on one of them, and begins the scripted scenarios on the other at the same time.
 - In real time, a scenario does not wait for an interval or timeout of your system that is longer than five minutes. With a \`--time\` of more than an hour, it waits up to a twelfth of that time. If an interval is too long, the kit names the setting that you should shorten.
