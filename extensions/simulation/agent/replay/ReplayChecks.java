@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the leader with what its journal, an image and a restore make of it. See extensions/simulation/stepping/README.md. */
+/**
+ * Compares the leader with what its journal, an image and a restore make of it.
+ * See extensions/simulation/stepping/README.md.
+ */
 final class ReplayChecks {
     /** What a field holds that nothing has set. */
     private static final Set<String> UNSET = Set.of("null", "0", "-1", "0.0", "false");
