@@ -31,7 +31,7 @@ export function folderWith(script: string): Folder {
 }
 
 /** Runs a script in a folder under strace. */
-export function traced(folder: Folder, script: string, options?: TraceOptions) {
+export function traced(folder: Folder, script: string, options?: TraceOptions, withEnd = false) {
   const before = folder.read();
   const file = join(tempFolder(), 'trace');
   const [program, ...args] = straceWords(file, options);
@@ -41,6 +41,7 @@ export function traced(folder: Folder, script: string, options?: TraceOptions) {
   });
   const trace = interpret(readCalls([file]), {
     before,
+    ...(withEnd && { after: folder.read() }),
     paths: [folder.path],
     directory: folder.path,
     isPartial: options?.injection?.path !== undefined,

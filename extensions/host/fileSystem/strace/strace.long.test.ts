@@ -75,6 +75,12 @@ describe.skipIf(await straceObstacle())('with strace', () => {
     expect(unseenAfter('dd if=hard of=../f conv=fsync').trace.syncedElsewhere).toEqual([expect.stringMatching(/\/f$/)]);
   });
 
+  test('a mapped file is named if the program went on after a sync of which there is no copy', () => {
+    const synced = 'f = os.open("hard", os.O_RDWR); m = mmap.mmap(f, 0); m[:2] = b"xx"; m.flush()';
+    const unseenOf = (code: string) => traced(folderWith(SETUP), python(code), {}, true).trace.syncedUnseen.length;
+    expect([unseenOf(synced), unseenOf(`${synced}; os.ftruncate(f, 20000)`)]).toEqual([0, 1]);
+  });
+
   test('each state is rebuilt over the one before, with its hard links, modes and times', () => {
     const folder = folderWith(SETUP);
     const script = 'cp -al old new; seq 9000 >new/g; chmod 440 new/g; touch -d 2021-01-01 new; rm -r old; echo >>new/h';

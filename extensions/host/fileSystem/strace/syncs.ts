@@ -21,6 +21,11 @@ export interface Mappings {
   readonly mapped: ReadonlyMap<string, { readonly isSynced: boolean }>;
   /** The files that were mapped for writing. Each has the names of the calls that have synced it. */
   readonly writablyMapped: ReadonlyMap<string, ReadonlySet<string>>;
+  /**
+   * The files that may have had a write through `mmap` at a sync of which there is no copy. The trace shows such a write too late,
+   * so a crash state in between would lack what the program had synced.
+   */
+  readonly syncedUnseen: readonly string[];
 }
 
 /** The syncs and mappings of one trace. */
@@ -29,6 +34,9 @@ export class Syncs {
   readonly #mappings: (Described & { readonly from: number; readonly to: number })[] = [];
   readonly #mappedFiles: MappedFiles;
   readonly #syncedFiles = new Set<OpenFile>();
+  /** By inode: how many operations there were after the first sync without a copy, since the last one that had a copy. */
+  readonly #uncopied = new Map<number, number>();
+  readonly #syncedUnseen = new Set<string>();
 
   constructor(
     private readonly log: OperationLog,
@@ -53,6 +61,7 @@ export class Syncs {
       writablyMapped: new Map(
         [...writable].map(([inode, path]) => [path, new Set(syncsOf(inode).map(({ place }) => place.call))]),
       ),
+      syncedUnseen: [...this.#syncedUnseen],
     };
   }
 
@@ -105,11 +114,18 @@ export class Syncs {
     if (copy) this.#writeMapped(call, { inode, path }, copy.pages);
     const timed = copy ? { ...call, beganMs: call.endedMs } : call;
     this.log.add(timed, path, path, { kind: 'sync', inode, isDataOnly: call.name !== 'fsync' });
+    if (this.#mappedFiles.has(inode) && copy === undefined && !this.#uncopied.has(inode))
+      this.#uncopied.set(inode, this.log.operations.length);
   }
 
   #writeMapped(call: Call, { inode, path }: Subject, copy: Pages): void {
     const seen = { ...call, beganMs: call.endedMs, place: { ...call.place, call: 'mmap' } };
-    for (const write of this.#mappedFiles.writesFor(inode, copy))
+    const writes = this.#mappedFiles.writesFor(inode, copy);
+    // A kill may come before the copy of the very last sync is taken. The program has then acknowledged nothing of that sync.
+    const hasGoneOn = (this.#uncopied.get(inode) ?? Number.POSITIVE_INFINITY) < this.log.operations.length;
+    if (writes.length > 0 && hasGoneOn) this.#syncedUnseen.add(path);
+    this.#uncopied.delete(inode);
+    for (const write of writes)
       this.log.add(seen, path, `${path}, ${write.data.length} bytes at ${write.offset}`, write, 'write through mmap');
   }
 }

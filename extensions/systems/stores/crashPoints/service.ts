@@ -212,6 +212,12 @@ class CrashPointService implements CrashPointCalls {
       for (const [nth, [name, trace]] of traces.entries()) {
         const problem = this.#isPartial ? undefined : problemOf(trace, disks[nth]?.model.finalImage, real[nth]);
         if (problem !== undefined) return { reason: `in the folder of ${name}, ${problem}`, isFailure: true };
+        const [unseen] = wasWatched && !this.#isPartial ? trace.syncedUnseen : [];
+        if (unseen !== undefined)
+          return {
+            reason: `in the folder of ${name}, the kit missed what a sync has saved of the mapped file ${unseen}`,
+            isFailure: true,
+          };
         const [elsewhere] = trace.syncedElsewhere;
         if (elsewhere) return { reason: `${name} keeps data outside its folder, in ${elsewhere}` };
         if (!trace.readsBootId || this.#readersOfBootId.has(name)) continue;
@@ -380,6 +386,7 @@ class CrashPointService implements CrashPointCalls {
     const isWhole = traces.every(
       ([, trace], nth) =>
         problemOf(trace, disks[nth]?.model.finalImage, real[nth]) === undefined &&
+        trace.syncedUnseen.length === 0 &&
         (isWatched || [...trace.writablyMapped.values()].every(({ size }) => size === 0)),
     );
     const states = crashesAfterWrites(disks, isWhole ? choice : { ...choice, isKillOnly: true });
