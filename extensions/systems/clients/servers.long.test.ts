@@ -57,7 +57,7 @@ test.skipIf(lacks('valkey-server'))(
     expect(verdict).toBe('conforms');
     expect(totals?.incidents?.map(({ happened, costs }) => [happened, costs[2]?.text.split(', ').at(-1)])).toEqual([
       ['a follower crashed, and the log was discarded', 'by a full copy'],
-      ['a follower froze', 'incrementally'],
+      ['a follower froze briefly', 'incrementally'],
     ]);
   },
 );

@@ -58,6 +58,7 @@ set_up() { [ -z "$setup_command" ] || run "$setup_command" </dev/null; }
 # A library that is missing must not pass for the failure, so the commands first have to work on an empty folder.
 # usage: find_program [FOLDER]
 find_program() {
+  [ -z "$1" ] || [ -d "$1" ] || { echo "$1 is no folder. The only argument is the folder in which the commands work." >&2; exit 2; }
   export DATA="$work/control"
   new_lines 1 1 >"$work/control.txt"
   for folder in "${1:-$here/program}" "${1:-$first_folder}"; do
