@@ -154,7 +154,9 @@ export class Stalls implements View {
     if (first === undefined || from === undefined) return;
     const isLong = row.length >= IN_A_ROW_PER_NODE * this.#outages.members.length;
     if (!isLong || sentMs - first.sentMs < durations.table.hangMs(this.#now.atMs - sentMs)) return;
-    const to = { line: first.line, atMs: first.atMs };
+    // The first acknowledgements of the row may all be those of other shards.
+    const { line, atMs } = row[this.#outages.members.length - 1] ?? first;
+    const to = { line, atMs };
     this.ended = {
       from,
       to,
