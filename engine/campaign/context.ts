@@ -45,7 +45,10 @@ function reservesFor({ options, policy, totals, shrunk }: Omit<CampaignContext, 
 }
 
 /** Says how many scenarios have been judged. */
-export function reportProgress({ options, totals: { runs, commands, found } }: CampaignContext): void {
+export function reportProgress({
+  options,
+  totals: { runs, commands, found },
+}: Pick<CampaignContext, 'options' | 'totals'>): void {
   const of = Math.max(runs, Math.ceil(options.runs / (options.shard?.count ?? 1)));
   const failures = [...found.values()].filter(({ failure }) => !isNote(options, failure)).length;
   options.onProgress?.({ phase: 'scenarios', done: runs, of, commands, failures });

@@ -9,8 +9,8 @@ import { isOver } from '../search/pacing/timeLimit.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { emptyTotals, type Totals } from '../verdict/result.ts';
 import { isUnexcused } from './bail.ts';
-import type { CampaignContext } from './context.ts';
-import type { CampaignOptions, Pool } from './options.ts';
+import { type CampaignContext, reportProgress } from './context.ts';
+import type { CampaignOptions, Pool, Progress } from './options.ts';
 import { runJob } from './work.ts';
 
 /** So many exceptions stay with a finding: the last ones. */
@@ -21,10 +21,21 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Totals): Cam
   const size = options.adapter.stepping?.jobs;
   if (size === undefined || options.pool !== undefined) return options;
   const { onProgress: _, reportMs: __, ...ofJob } = options;
+  const running = new Set<Totals>();
+  // A job adds its scenarios to the campaign only when it ends, which can be minutes after its first scenario.
+  const onProgress = ({ phase }: Progress): void => {
+    const sum = (count: 'runs' | 'commands'): number =>
+      [campaign, ...running].reduce((all, each) => all + each[count], 0);
+    if (phase === 'scenarios')
+      reportProgress({ options, totals: { ...campaign, runs: sum('runs'), commands: sum('commands') } });
+  };
   const run: Pool['run'] = async (job, endMs) => {
     // A finding of any job ends all of them.
     const totals = Object.defineProperty(emptyTotals(), 'bailed', { get: () => campaign.bailed });
-    return runJob({ ...ofJob, timeLimitMs: undefined }, job, endMs, totals);
+    running.add(totals);
+    return runJob({ ...ofJob, onProgress, timeLimitMs: undefined }, job, endMs, totals).finally(() =>
+      running.delete(totals),
+    );
   };
   return { ...options, pool: { size, run: overflowing(run, options.runElsewhere) } };
 }
