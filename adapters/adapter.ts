@@ -2,8 +2,9 @@ import type { DiskFault } from '../model/commands/unmodelled.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import type { Command, Outcome, Scenario, Topology } from '../model/scenario.ts';
 import type { Capability } from './contract/capabilities.ts';
-import type { Code, Hits, SeedCorpus } from './contract/coverage.ts';
+import type { Code, Hits, Method, SeedCorpus } from './contract/coverage.ts';
 import type { Details } from './contract/details.ts';
+import type { Surroundings } from './contract/guards.ts';
 import type { Handover, HandoverOrder } from './contract/handover.ts';
 import type { Inspection, TrailReader } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
@@ -16,6 +17,7 @@ export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/details.ts';
 export * from './contract/errors.ts';
+export * from './contract/guards.ts';
 export * from './contract/handover.ts';
 export * from './contract/inspection.ts';
 export * from './contract/inventory.ts';
@@ -90,6 +92,8 @@ export interface Stepping {
   repeated(): number;
   /** Its code, where it measures coverage. These further source files get probes first, in the process that runs now. */
   code?(files?: readonly string[]): Promise<Code>;
+  /** What its code says about each of these methods, in their order. */
+  surroundings?(methods: readonly Pick<Method, 'file' | 'name'>[]): Promise<readonly Surroundings[]>;
   /** The switches that this code reads. */
   readonly switches?: readonly ConfigSwitch[];
   /** The long intervals that the same code reads. */

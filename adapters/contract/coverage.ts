@@ -34,6 +34,8 @@ export interface SourceLine {
   readonly probe: number;
   /** A probe for each outcome of each of its conditional jumps. */
   readonly branches: readonly number[];
+  /** A probe for each of its calls that look something up, which is hit once the call has found anything. Absent if it has none. */
+  readonly lookUps?: readonly number[];
 }
 
 /** The probes that a scenario has hit, each with the step that first did: from 1, or 0 for the setup. */
@@ -55,4 +57,6 @@ export interface SeedCorpus {
   readonly scenarios: readonly Scenario[];
   /** By the name of the method. */
   readonly ways: Readonly<Record<string, readonly Way[]>>;
+  /** The same for the fixtures of bugs: by the name of the method, each rare line with the ids of the fixtures that reach it. */
+  readonly fixtures?: Readonly<Record<string, readonly { readonly line: number; readonly ids: readonly string[] }[]>>;
 }

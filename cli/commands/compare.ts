@@ -85,7 +85,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
-    .option('--fail-unchecked', 'end with exit code 2 if none of the changed code of two frontends has run')
+    .option('--fail-unchecked', 'end with exit code 2 if none of the changed code of two frontends was tried')
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);

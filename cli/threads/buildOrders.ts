@@ -1,7 +1,10 @@
 import {
   type AsyncAdapter,
   type Code,
+  type ConfigInterval,
   type ConfigSwitch,
+  type Method,
+  type Surroundings,
   TargetError,
   UnreliableError,
 } from '../../adapters/adapter.ts';
@@ -34,6 +37,7 @@ export interface BuildOrder {
 /** The plain data of an adapter. */
 type Description = Pick<AsyncAdapter, 'target' | 'profile' | 'capabilities' | 'topology' | 'inForce' | 'behaviour'> & {
   readonly switches: readonly ConfigSwitch[];
+  readonly intervals: readonly ConfigInterval[];
 };
 
 /** An error would lose its class on the way back. */
@@ -50,7 +54,8 @@ export function openBuild({ target, env, profile, wishes, cores }: BuildOrder): 
   return replyOf(async ({ adapter }) => {
     const { capabilities, topology, inForce, behaviour } = adapter;
     const optional = { ...(topology && { topology }), ...(inForce && { inForce }), ...(behaviour && { behaviour }) };
-    return { target, profile: adapter.profile, capabilities, switches: adapter.stepping?.switches ?? [], ...optional };
+    const { switches = [], intervals = [] } = adapter.stepping ?? {};
+    return { target, profile: adapter.profile, capabilities, switches, intervals, ...optional };
   });
 }
 
@@ -72,6 +77,13 @@ export function runFixedOnBuild(order: FixedOrder): Promise<Reply<FixedOutcome>>
 /** Lists its code. */
 export function codeOfBuild(files: readonly string[] | undefined): Promise<Reply<Code>> {
   return replyOf(async ({ adapter }) => (await adapter.stepping?.code?.(files)) ?? { methods: [], others: {} });
+}
+
+/** Tells what its code says about some methods. */
+export function surroundingsInBuild(
+  methods: readonly Pick<Method, 'file' | 'name'>[],
+): Promise<Reply<readonly Surroundings[]>> {
+  return replyOf(async ({ adapter }) => (await adapter.stepping?.surroundings?.(methods)) ?? []);
 }
 
 /** Ends it, and gives its remarks. */

@@ -22,5 +22,6 @@ export const openBuild = lazy(async () => (await import('./buildOrders.ts')).ope
 export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);
 export const replayOnBuild = lazy(async () => (await import('./buildOrders.ts')).replayOnBuild);
 export const runFixedOnBuild = lazy(async () => (await import('./buildOrders.ts')).runFixedOnBuild);
+export const surroundingsInBuild = lazy(async () => (await import('./buildOrders.ts')).surroundingsInBuild);
 export const codeOfBuild = lazy(async () => (await import('./buildOrders.ts')).codeOfBuild);
 export const closeBuild = lazy(async () => (await import('./buildOrders.ts')).closeBuild);

@@ -121,13 +121,13 @@ class LiveRuns {
     const scenario = expectAble(this.#pair.target, drawn.scenario);
     const traces = await this.#races.measure(scenario, coverage, (side, hits) => coverage?.add(side, drawn, hits));
     // Races wait until all statements have shown where they lead.
-    if (drawn.source !== EVERY_STATEMENT) this.#races.earn(scenario);
+    if (drawn.source !== EVERY_STATEMENT) this.#races.earn(scenario, coverage?.concurrency);
     return { ...drawn, number, scenario, ...traces };
   }
 
   /** The next fixture; undefined if it is no regression test for this base. */
   async replay(coverage?: ChangeCoverage): Promise<Run | undefined> {
-    this.#options.onExtra?.(`replaying fixture ${this.fixtures.done + 1} of ${this.fixtures.due}`);
+    this.#options.onExtra?.(`replaying fixture ${this.replayed + 1}`);
     const drawn = await this.fixtures.take();
     if (drawn === undefined) return undefined;
     const scenario = expectAble(this.#pair.target, drawn.scenario);

@@ -1,4 +1,4 @@
-import type { Adapter, Code, Stack } from '../../adapters/adapter.ts';
+import type { Adapter, Code, Guard, Stack } from '../../adapters/adapter.ts';
 import type { StepFailure, StepIncident } from '../../engine/running/checker/incidents.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import type { Alias, Row, Subject } from '../../engine/running/timeline/types.ts';
@@ -214,6 +214,12 @@ export interface MethodCoverage {
   readonly atStart: readonly number[];
   /** They have a branch that was not taken both ways, whether they ran or not. */
   readonly untaken: readonly number[];
+  /** They have a look-up that never found anything, or walk a container that was always empty, whether they ran or not. */
+  readonly empty?: readonly number[];
+  /** They have a condition, a loop or a look-up. */
+  readonly deciding?: readonly number[];
+  /** The nearest statements, jobs, settings and table properties that decide whether the method runs. */
+  readonly guards?: readonly Guard[];
 }
 
 /** Where the code of two builds differs, and how much of that the scenarios of the search have run on the target. */
@@ -232,6 +238,8 @@ export interface CodeChange {
   readonly byMethod?: readonly MethodCoverage[];
   /** The code differs, and no changed line is known to have run in a scenario. The verdict `unchanged` then says nothing about the change. */
   readonly noneRan?: true;
+  /** The same by the stricter count: no changed condition went both ways, and no changed loop or look-up had anything to work on. */
+  readonly noneTried?: true;
 }
 
 /** A scenario that shows a bug on a build which has it. */
@@ -294,7 +302,7 @@ export interface ComparisonOptions extends SearchOptions {
   readonly onStart?: (soFar: (reason: string) => ComparisonResult) => void;
   /** Called when other work than the search begins. */
   readonly onActivity?: (activity: 'examining' | 'confirming') => void;
-  /** Called with a description of each scenario that does not belong to the search, such as `replaying fixture 3 of 28`. */
+  /** Called with a description of each scenario that does not belong to the search, such as `replaying fixture 3`. */
   readonly onExtra?: (doing: string) => void;
 }
 
@@ -311,6 +319,8 @@ export interface ComparisonResult extends Both<string> {
   readonly runs: number;
   /** How many of them were fixtures of bugs. */
   readonly replayed?: number;
+  /** How many further fixtures were left out, because the base has their bug. */
+  readonly leftOut?: number;
   /** How often a thread was held: against a second actor, or to make a cycle of locks hang. */
   readonly races?: number;
   /** How many further scenarios were run to measure repair and balancing. */

@@ -1,4 +1,4 @@
-import type { Code, Method, SourceLine } from '../../adapters/adapter.ts';
+import type { Code, Guard, Method, SourceLine } from '../../adapters/adapter.ts';
 import type { Alias, StepIncident } from '../../engine/index.ts';
 import type { AcceptedDocument } from '../../extensions/compare/files/accepted.ts';
 import type { BaseDocument } from '../../extensions/compare/files/recordedBase.ts';
@@ -179,6 +179,13 @@ const acceptances = listOf(
   }),
 );
 
+const guard = closed<Guard>({
+  kind: oneOf(['caller', 'statement', 'job', 'setting', 'property']),
+  name: words,
+  distance: described('How many calls lie between it and the method.', count),
+  value: optional('The value that a setting has when a scenario begins.', words),
+});
+
 const methodCoverage = closed<MethodCoverage>({
   side: described('The base has the lines that were deleted or replaced.', oneOf(['base', 'target'])),
   file: words,
@@ -187,6 +194,9 @@ const methodCoverage = closed<MethodCoverage>({
   neverRan: described('Those that ran in no scenario.', listOf(count)),
   atStart: described('Those that ran only while the build started.', listOf(count)),
   untaken: described('Those with a branch that was not taken both ways.', listOf(count)),
+  empty: optional('Those with a look-up that never found anything.', listOf(count)),
+  deciding: optional('Those with a condition, a loop or a look-up.', listOf(count)),
+  guards: optional('What decides whether the method runs, the nearest of each kind first.', listOf(guard)),
 });
 
 const codeChange = closed<CodeChange>({
@@ -197,6 +207,7 @@ const codeChange = closed<CodeChange>({
   partlyRan: described('Those that ran, but have a branch that was never taken.', listOf(words)),
   byMethod: optional(listOf(methodCoverage)),
   noneRan: optional('The code differs, and no changed line is known to have run in a scenario.', exactly(true)),
+  noneTried: optional('The same by the stricter count, which --fail-unchecked uses.', exactly(true)),
 });
 
 const sourceLine = closed<SourceLine>({
@@ -206,6 +217,7 @@ const sourceLine = closed<SourceLine>({
   call: optional(words),
   probe: count,
   branches: listOf(count),
+  lookUps: optional(listOf(count)),
 });
 const method = closed<Method>({ file: words, name: words, digest: count, lines: listOf(sourceLine, 65_535) });
 const code = closed<Code>({ methods: listOf(method), others: mapOf(count), atStart: optional(listOf(count)) });
@@ -221,6 +233,7 @@ const comparison = closed<ComparisonDocument>({
   seed: integer(),
   runs: count,
   replayed: optional('How many of them were fixtures of bugs.', count),
+  leftOut: optional('How many further fixtures were left out, because the base has their bug.', count),
   races: optional('How often a thread was held: against a second actor, or to make a cycle of locks hang.', count),
   workloads: optional('How many further scenarios were run to measure repair and balancing.', count),
   upgrades: optional(

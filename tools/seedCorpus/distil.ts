@@ -19,9 +19,7 @@ interface Goal {
 
 /** Chooses few and cheap scenarios that hit all rare probes, by greedy set cover. */
 export function distil(code: Code, samples: readonly Sample[]): SeedCorpus {
-  const goals = goalsIn(code).filter(
-    ({ probe }) => COMMON_ONE_IN * samples.filter(({ hits }) => hits.has(probe)).length <= samples.length,
-  );
+  const goals = goalsIn(code).filter(({ probe }) => isRare(probe, samples));
   const left = samples.map((sample) => ({ ...sample, goals: goals.filter(({ probe }) => sample.hits.has(probe)) }));
   const scenarios: Scenario[] = [];
   const ways: Record<string, Way[]> = {};
@@ -42,11 +40,16 @@ export function distil(code: Code, samples: readonly Sample[]): SeedCorpus {
   }
 }
 
-/** Other lines follow from the start of their method and its branches. */
-function goalsIn({ methods }: Code): Goal[] {
+/** Whether so few of these runs have hit a probe that it is worth knowing which. */
+export function isRare(probe: number, runs: readonly Pick<Sample, 'hits'>[]): boolean {
+  return COMMON_ONE_IN * runs.filter(({ hits }) => hits.has(probe)).length <= runs.length;
+}
+
+/** The probes that are worth reaching. Other lines follow from the start of their method and its branches. */
+export function goalsIn({ methods }: Code): Goal[] {
   return methods.flatMap(({ name, lines }) =>
-    lines.flatMap(({ digest, probe, branches }, nth) =>
-      [...(nth === 0 ? [probe] : []), ...branches].map((each) => ({
+    lines.flatMap(({ digest, probe, branches, lookUps = [] }, nth) =>
+      [...(nth === 0 ? [probe] : []), ...branches, ...lookUps].map((each) => ({
         method: name,
         line: digest,
         probe: each,

@@ -19,7 +19,7 @@ import {
 import { labels, titleOf } from '../reports/titles.ts';
 import { isAboutUpgrade } from '../results/acceptances.ts';
 import { mergedResults } from '../results/merge.ts';
-import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
+import { changedFilesOf } from '../scenarios/changeCoverage.ts';
 import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
 import { OVERTIME_MS } from '../search/driver.ts';
 import { Builds, isFrontend } from './builds.ts';
@@ -121,7 +121,7 @@ export class Session {
     const { suites } = this.#request;
     if (suites !== undefined) return suites.some(isSharedDataSuite) ? ['replicas', 'snapshots'] : ['replicas'];
     if (this.#request.upgrade === true) return ['replicas', 'snapshots'];
-    const files = (await changeCoverageOf(opened))?.files ?? [];
+    const files = await changedFilesOf(opened);
     const kinds = clustersFor(files);
     const choice = `chosen from ${counted(files.length, 'changed file')}: scenarios with ${kinds.join(' and with ')}`;
     this.#progress.say(choice);

@@ -44,7 +44,7 @@ function oneAtATime(thread: Threads): Threads {
 
 async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdapter & ReplaysElsewhere> {
   const beganMs = performance.now();
-  const { switches, ...described } = valueIn(await thread.run('openBuild', order));
+  const { switches, intervals, ...described } = valueIn(await thread.run('openBuild', order));
   const refusalOf = described.topology?.sharedData === undefined ? steppedRefusalOf : sharedDataAbilities.refusalOf;
   const code = async (files?: readonly string[]) => valueIn(await thread.run('codeOfBuild', files));
   return {
@@ -56,7 +56,9 @@ async function adapterIn(thread: Threads, order: BuildOrder): Promise<RemoteAdap
       afresh: refuse,
       openLarge: refuse,
       code,
+      surroundings: async (methods) => valueIn(await thread.run('surroundingsInBuild', methods)),
       switches,
+      intervals,
       seeds: readSeedCorpus,
     },
     replay: async (replay) => valueIn(await thread.run('replayOnBuild', replay)),

@@ -7,6 +7,7 @@ import type { Command } from '../../../model/scenario.ts';
 import { annotations } from '../../../reports/formats/github.ts';
 import { recordBase } from '../bases.ts';
 import { compareBuilds } from '../compare.ts';
+import { isUnchecked } from '../index.ts';
 import { comparisonView } from './view.ts';
 import { scopeLines, verdictLine } from './words.ts';
 
@@ -39,18 +40,22 @@ function build(code: Code, played: (readonly Command[])[] = []): AsyncAdapter {
   return { ...adapter, target: 'stepped', stepping: { ...stubStepping, code: async () => code } };
 }
 
-test('"no change" says which changed lines have not run, also against a recorded base', { tags: 'long' }, async () => {
+test('the first line says which changed lines were not tried, also against a recorded base', {
+  tags: 'long',
+}, async () => {
   const running = build(codeOf(1, 2, 3, 4, 5));
   // Line 2 is edited, and a line before line 4 is deleted.
   const edited = { ...codeOf(1, 7, 3, 5), others: { 'a/B.java': 1 } };
   for (const base of [running, await recordBase(running, search)]) {
     const result = await compareBuilds({ base, target: build(edited), ...search });
-    expect(verdictLine(result)).toMatch(
-      /^no change; (2 of 3 changed lines|1 of 1 changed line) ran, but .* never went both ways and 1 changed file went unmeasured$/,
+    expect(verdictLine(result)).toBe(
+      'not checked: no changed condition went both ways, and no changed loop or look-up had anything to work on, and 1 changed file went unmeasured',
     );
-    expect(scopeLines(result).slice(2, 5)).toEqual([
+    expect(scopeLines(result)[0]).toMatch(
+      /^not tried in A.run: new line 2 went only one way(; old .* old line 4 never ran)?$/,
+    );
+    expect(scopeLines(result).slice(3, 5)).toEqual([
       'changed code: A.run',
-      expect.stringMatching(/^A.run: new line 2 ran with a branch untaken(; old .* old line 4 never ran)?$/),
       'other files that differ, and are not measured: B.java',
     ]);
   }
@@ -63,10 +68,39 @@ test('a deleted guard that never struck is named', {
   const { methods } = codeOf(1, 5);
   const bare = methods.map((method) => ({ ...method, lines: method.lines.map((line) => ({ ...line, branches: [] })) }));
   const result = await compareBuilds({ base: guarded, target: build({ methods: bare, others: {} }), ...search });
-  expect(verdictLine(result)).toBe(
-    'no change; 1 of 3 changed lines ran, but 1 edited or deleted condition never went both ways',
+  expect(isUnchecked(result)).toBe(true);
+  expect(scopeLines(result)[0]).toBe('not tried in A.run: old line 2 went only one way; old lines 3-4 never ran');
+});
+
+test.each([
+  [
+    [0, 1, 2],
+    'not checked: no changed condition went both ways, and no changed loop or look-up had anything to work on',
+  ],
+  [[0, 1, 2, 8], 'no change; 2 of 3 changed lines were tried'],
+  [[0, 1, 2, 8, 9], 'no change; 3 of 3 changed lines were tried'],
+])('a look-up counts only once it has found something: probes %j', { tags: 'long' }, async (hit, verdict) => {
+  const lines = [0, 1, 2].map((probe) => ({
+    ...{ number: probe + 1, digest: probe, targets: [], probe, branches: [] },
+    ...(probe > 0 && { lookUps: [7 + probe] }),
+  }));
+  const guards = [{ kind: 'job', name: 'Cleaner', distance: 2 }] as const;
+  const buildWith = (methods: Code['methods']): AsyncAdapter => ({
+    ...asAsync(reference, () => ({ hits: async () => new Map(hit.map((probe) => [probe, 1])) })),
+    stepping: {
+      ...stubStepping,
+      code: async () => ({ methods, others: {} }),
+      surroundings: async (asked) => asked.map(() => ({ guards, mentions: [] })),
+    },
+  });
+  const target = buildWith([{ file: 'a/A.java', name: 'A.run', digest: 1, lines }]);
+  const result = await compareBuilds({ base: buildWith([]), target, ...search });
+  expect(verdictLine(result)).toBe(verdict);
+  expect(scopeLines(result)[0]).toMatch(
+    hit.includes(9)
+      ? /^base /
+      : /^not tried in A.run: new lines? (2-)?3 never had anything to work on. It is reached by the background job Cleaner$/,
   );
-  expect(scopeLines(result)).toContain('A.run: old line 2 ran with a branch untaken; old lines 3-4 never ran');
 });
 
 test.each([
@@ -90,11 +124,7 @@ test('what runs only at the start is named apart', { tags: 'long' }, async () =>
     target: build({ ...codeOf(1, 2, 7), atStart: [2] }),
     ...search,
   });
-  expect(scopeLines(result).slice(3)).toEqual([
-    'ran at most while the frontend started: A.run',
-    // These builds have no journal or image.
-    expect.stringContaining('the metadata could not be handed over'),
-  ]);
+  expect(scopeLines(result)[0]).toBe('ran at most while the frontend started: A.run');
 });
 
 test('a scenario that has reached rare code is varied only if that code has changed', { tags: 'long' }, async () => {

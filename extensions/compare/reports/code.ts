@@ -1,49 +1,56 @@
 import { posix } from 'node:path';
+import type { Guard } from '../../../adapters/adapter.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted, plain } from '../../../reports/text.ts';
 import type { CodeChange, MethodCoverage } from '../index.ts';
+import { untriedIn } from '../scenarios/tried.ts';
 
 /** So many of each list are named. The file `comparison.json` has all. */
 const MOST_NAMED = 12;
 const WIDEST_GAP = 4;
 
-/** How much of the changed code has run, to stand beside "no change" or "not checked". */
+/** So many methods get a line of their own that says what was not tried. */
+const MOST_EXPLAINED = 6;
+
+/** How much of the changed code was tried, to stand beside "no change" or "not checked". */
 export function codeShare(code: CodeChange): string {
-  const { methods, otherFiles, byMethod = [] } = code;
-  const { lines, ran } = lineCounts(code);
-  if (lines > 0 && ran === 0) {
-    const unmeasured =
-      otherFiles.length > 0 ? `, and ${counted(otherFiles.length, 'changed file')} went unmeasured` : '';
+  const { methods, otherFiles } = code;
+  const { lines, ran, tried } = lineCounts(code);
+  const unmeasured = otherFiles.length > 0 ? `, and ${counted(otherFiles.length, 'changed file')} went unmeasured` : '';
+  if (lines === 0)
+    return methods.length + otherFiles.length === 0 ? 'no method differs' : 'the changed code is not measured';
+  if (ran === 0)
     return `${lines === 1 ? 'the changed line' : `the ${lines} changed lines`} ran in no scenario${unmeasured}`;
-  }
-  const untaken = byMethod.flatMap((each) => each.untaken).length;
-  const doubts = [
-    ...(untaken > 0 ? [`${counted(untaken, 'edited or deleted condition')} never went both ways`] : []),
-    ...(otherFiles.length > 0 ? [`${counted(otherFiles.length, 'changed file')} went unmeasured`] : []),
-  ];
-  const but = doubts.length === 0 ? '' : `, but ${doubts.join(' and ')}`;
-  if (lines > 0) return `${ran} of ${counted(lines, 'changed line')} ran${but}`;
-  return methods.length + otherFiles.length === 0 ? 'no method differs' : 'the changed code is not measured';
+  if (code.noneTried)
+    return `no changed condition went both ways, and no changed loop or look-up had anything to work on${unmeasured}`;
+  return `${tried} of ${counted(lines, 'changed line')} ${tried === 1 ? 'was' : 'were'} tried${unmeasured}`;
 }
 
 /** As in a diff, old and new lines both count. */
-function lineCounts({ lines, neverRan, byMethod = [] }: CodeChange): { lines: number; ran: number } {
-  const old = byMethod.filter(({ side }) => side === 'base');
+function lineCounts({ lines, neverRan, partlyRan, byMethod }: CodeChange): Record<'lines' | 'ran' | 'tried', number> {
+  if (byMethod === undefined)
+    return { lines, ran: lines - neverRan.length, tried: lines - neverRan.length - partlyRan.length };
   const count = (linesOf: (method: MethodCoverage) => readonly number[]): number =>
-    new Set(old.flatMap((each) => linesOf(each).map((line) => `${each.file}:${line}`))).size;
+    new Set(byMethod.flatMap((each) => linesOf(each).map((line) => `${each.side} ${each.file}:${line}`))).size;
+  const all = count((each) => each.lines);
   return {
-    lines: lines + count((each) => each.lines),
-    ran: lines - neverRan.length + count((each) => each.lines.filter((line) => !each.neverRan.includes(line))),
+    lines: all,
+    ran: count((each) => each.lines.filter((line) => !each.neverRan.includes(line))),
+    tried: all - count(untriedIn),
   };
 }
 
-/** Where the code of two builds differs, and what of that has not run. */
+/** Where the code of two builds differs. */
 export function codeLines(code: CodeChange): string[] {
   return [
     ...listed('changed code', code.methods),
-    ...(code.byMethod === undefined ? byLine(code) : byMethod(code.byMethod)),
     ...listed('other files that differ, and are not measured', code.otherFiles),
   ];
+}
+
+/** What was not tried of the changed code, and what would reach it. */
+export function untriedLines(code: CodeChange): string[] {
+  return code.byMethod === undefined ? byLine(code) : byMethod(code.byMethod);
 }
 
 /** All that a comparison of an earlier release knows. */
@@ -55,23 +62,43 @@ function byLine({ lines, neverRan, partlyRan }: CodeChange): string[] {
 }
 
 function byMethod(all: readonly MethodCoverage[]): string[] {
-  const groups = [...grouped(all, ({ method }) => method)];
+  const open = [...grouped(all, ({ method }) => method)].filter(([, sides]) =>
+    sides.some((each) => untriedIn(each).length > 0),
+  );
   const isUnrun = (sides: readonly MethodCoverage[]): boolean =>
     sides.every(({ lines, neverRan }) => neverRan.length === lines.length);
-  const unrun = (isAtStart: boolean): string[] =>
-    groups.flatMap(([name, sides]) => (isUnrun(sides) && sides.some(isOfStart) === isAtStart ? name : []));
-  const gaps = groups.flatMap(([name, sides]) => {
-    const own = isUnrun(sides) ? [] : sides.flatMap(gapsOf);
-    return own.length === 0 ? [] : `${plain(name)}: ${own.join('; ')}`;
+  const ofStart = open.filter(([, sides]) => isUnrun(sides) && sides.some(isOfStart));
+  const others = open.filter((each) => !ofStart.includes(each));
+  const explained = others.slice(0, MOST_EXPLAINED).map(([name, sides]) => {
+    const gaps = isUnrun(sides) ? ['no changed line ran'] : sides.flatMap(gapsOf);
+    return `not tried in ${plain(name)}: ${gaps.join('; ')}${wayTo(sides)}`;
   });
   return [
-    ...gaps.slice(0, MOST_NAMED),
-    ...(gaps.length > MOST_NAMED
-      ? [`comparison.json has ${counted(gaps.length - MOST_NAMED, 'more such method')}`]
-      : []),
-    ...listed('no changed line ran in', unrun(false)),
-    ...listed('ran at most while the frontend started', unrun(true)),
+    ...explained,
+    ...listed(
+      'also not fully tried',
+      others.slice(MOST_EXPLAINED).map(([name]) => name),
+    ),
+    ...listed(
+      'ran at most while the frontend started',
+      ofStart.map(([name]) => name),
+    ),
   ];
+}
+
+/** What the build's own code says would reach a method. */
+function wayTo(sides: readonly MethodCoverage[]): string {
+  const guards = sides.flatMap((each) => each.guards ?? []);
+  const named = (kind: Guard['kind'], noun: string): string[] => {
+    const names = [...new Set(guards.flatMap((each) => (each.kind === kind ? plain(each.name) : [])))];
+    return names.length === 0 ? [] : [`the ${noun} ${names.join(' or ')}`];
+  };
+  const ways = [...named('statement', 'statement'), ...named('job', 'background job')];
+  const values = [...named('setting', 'setting'), ...named('property', 'table property')];
+  return [
+    ways.length > 0 ? `. It is reached by ${ways.join(', or by ')}` : '',
+    values.length > 0 ? `. It may depend on ${values.join(', or on ')}` : '',
+  ].join('');
 }
 
 /** The managers of a frontend are built by a static initialiser, in which no probe counts. */
@@ -79,7 +106,7 @@ function isOfStart({ method, atStart }: MethodCoverage): boolean {
   return atStart.length > 0 || method.endsWith('.<init>');
 }
 
-function gapsOf({ side, lines, neverRan, atStart, untaken }: MethodCoverage): string[] {
+function gapsOf({ side, lines, neverRan, atStart, untaken, empty = [] }: MethodCoverage): string[] {
   const describeLines = (some: readonly number[], what: string): string[] =>
     some.length === 0
       ? []
@@ -87,12 +114,17 @@ function gapsOf({ side, lines, neverRan, atStart, untaken }: MethodCoverage): st
   return [
     ...describeLines(
       untaken.filter((line) => !neverRan.includes(line)),
-      'ran with a branch untaken',
+      'went only one way',
+    ),
+    ...describeLines(
+      empty.filter((line) => !neverRan.includes(line) && !untaken.includes(line)),
+      'never had anything to work on',
     ),
     ...describeLines(
       neverRan.filter((line) => !atStart.includes(line)),
       'never ran',
     ),
+    ...describeLines(atStart, 'ran only while the frontend started'),
   ];
 }
 

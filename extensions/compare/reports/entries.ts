@@ -27,7 +27,7 @@ import {
   type Symptom,
 } from '../index.ts';
 import { regressionRows } from './outcomes.ts';
-import { briefOf, valueTexts } from './sentences.ts';
+import { briefOf, outcomeText, valueTexts } from './sentences.ts';
 import { labels, named, partedStates, summaryOf, titleOf } from './titles.ts';
 
 const ROWS_SHOWN = 8;
@@ -189,11 +189,13 @@ function promiseText(
   return message === incident?.message ? `${claim}.` : `${claim}: ${named(message, example, side)}`;
 }
 
-function tableOf({ step, differences, base, target }: Example, states: Both<State>): SymptomText['table'] {
+function tableOf({ scenario, step, differences, base, target }: Example, states: Both<State>): SymptomText['table'] {
+  const told = (column: string, value: string): string =>
+    column === 'Outcome' ? outcomeText(value, scenario.commands[step - 1]) : value;
   const row = ({ name, column, ...values }: Difference): SymptomText['table'][number] =>
     column === EXISTS
       ? [name, briefOf(states.base.get(name)), briefOf(states.target.get(name))]
-      : [`${name}: ${column}`, ...valueTexts(values)];
+      : [`${name}: ${column}`, ...valueTexts({ base: told(column, values.base), target: told(column, values.target) })];
   const [ofBase, ofTarget] = [base.ending.join('; '), target.ending.join('; ')];
   const ending: SymptomText['table'] = [['in the end', ofBase, ofTarget === ofBase ? 'the same' : ofTarget]];
   return [

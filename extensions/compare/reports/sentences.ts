@@ -14,8 +14,25 @@ const verbs = new Map<string, (noun: string) => string>([
   ['done', (noun) => `accepts ${noun}`],
   ['VISIBLE', (noun) => `publishes ${noun}`],
   ['COMMITTED', (noun) => `accepts ${noun} without publishing`],
+  ['listed', (noun) => `returns rows for ${noun}`],
   ['indefinite', (noun) => `gives ${noun} no definite answer`],
 ]);
+
+/** The step `settle` ends all faults and waits. It answers with a list only if something is still wrong then. */
+const recoveries = new Map([
+  ['done', 'recovers'],
+  ['listed', 'does not recover'],
+]);
+
+/** How a command ended, in a reader's words. */
+export function outcomeText(outcome: string, command: Command | undefined): string {
+  if (isSettling(command)) return recoveries.get(outcome) ?? outcome;
+  return outcome === 'listed' ? 'returns rows' : outcome;
+}
+
+function isSettling(command: Command | undefined): boolean {
+  return command?.do === 'unmodelled' && command.action === 'settle';
+}
 
 /** A difference in words: what the base does, and what the target does. */
 export function sentenceOf(difference: Difference, states: Both<State>, command: Command | undefined): string {
@@ -40,6 +57,15 @@ function predicates(difference: Difference, states: Both<State>, command: Comman
   if (column === 'UnhealthyReads') return [reading(difference.base), reading(difference.target)];
   if (subject === 'answer' && command?.do === 'unmodelled' && command.action === 'await')
     return [awaiting(base, `the awaited ${command.activity}`), awaiting(target, 'it')];
+  if (
+    subject === 'answer' &&
+    isSettling(command) &&
+    [base, target].every((row) => recoveries.has(row?.cells.Outcome ?? ''))
+  )
+    return [
+      `${outcomeText(difference.base, command)} once all faults have ended`,
+      outcomeText(difference.target, command),
+    ];
   if (subject === 'answer') return [answering(base, noun), answering(target, 'it')];
   if (subject === 'listing') return [`lists ${column} ${was}`, `lists ${is}`];
   if (subject === 'order') return ordering(difference);

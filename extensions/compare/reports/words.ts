@@ -1,6 +1,6 @@
 import { counted } from '../../../reports/text.ts';
 import { type ComparisonResult, isUnchecked } from '../index.ts';
-import { codeLines, codeShare } from './code.ts';
+import { codeLines, codeShare, untriedLines } from './code.ts';
 
 /** The verdict in one line. */
 export function verdictLine(result: ComparisonResult): string {
@@ -26,17 +26,21 @@ export function verdictTone(result: ComparisonResult): 'good' | 'warn' | 'bad' {
 /** What stands above `scopeLines`. */
 export const SCOPE = 'What was compared';
 
-/** What was compared, and what was not. */
+/** What was compared, and what was not. The changed code that was not tried comes first, since it limits what the verdict means. */
 export function scopeLines(result: ComparisonResult): string[] {
   const { base, target, profile, seed, runs, commands, compared, cosmetic, freeChoices, accepted, reason } = result;
   const { upgrades } = result;
   const held = result.code === undefined ? '' : ' or a thread was held';
   const fixtures = result.replayed === undefined ? '' : ` and ${counted(result.replayed, 'fixture')} of fixed bugs`;
   const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
+  const untried = result.code === undefined ? [] : untriedLines(result.code);
   return [
+    ...untried,
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,
     (runs > 0 || upgrades === undefined) &&
       `${counted(runs - (result.replayed ?? 0), 'scenario')}${fixtures} with ${counted(commands, 'command')}${parted}`,
+    result.leftOut !== undefined &&
+      `left out, because the base has their bugs: ${counted(result.leftOut, 'more fixture')}`,
     result.races !== undefined && `a thread was held in ${counted(result.races, 'race')}`,
     result.workloads !== undefined && `repair and balancing were measured in ${counted(result.workloads, 'workload')}`,
     upgrades !== undefined &&

@@ -16,6 +16,7 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     ...(reason !== undefined && { reason }),
     runs: one.runs + other.runs,
     ...(other.replayed && { replayed: (one.replayed ?? 0) + other.replayed }),
+    ...(other.leftOut && { leftOut: (one.leftOut ?? 0) + other.leftOut }),
     ...(other.races && { races: (one.races ?? 0) + other.races }),
     ...(other.workloads && { workloads: (one.workloads ?? 0) + other.workloads }),
     commands: one.commands + other.commands,
@@ -53,7 +54,13 @@ function mergedCode(one: CodeChange, other: CodeChange): CodeChange {
 }
 
 function leftByBoth(one: MethodCoverage, other: MethodCoverage): MethodCoverage {
-  const common = (list: 'neverRan' | 'atStart' | 'untaken'): number[] =>
-    one[list].filter((line) => other[list].includes(line));
-  return { ...one, neverRan: common('neverRan'), atStart: common('atStart'), untaken: common('untaken') };
+  const common = (list: 'neverRan' | 'atStart' | 'untaken' | 'empty'): number[] =>
+    (one[list] ?? []).filter((line) => other[list]?.includes(line));
+  return {
+    ...one,
+    neverRan: common('neverRan'),
+    atStart: common('atStart'),
+    untaken: common('untaken'),
+    empty: common('empty'),
+  };
 }

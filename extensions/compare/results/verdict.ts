@@ -12,9 +12,9 @@ export function verdictOf([worst]: readonly Change[], reason: string | undefined
   return worst === undefined ? 'unchanged' : 'changed';
 }
 
-/** Whether the builds have behaved alike, but none of the changed code is known to have run. */
+/** Whether the builds have behaved alike, but none of the changed code counts as tried. */
 export function isUnchecked({ verdict, code, accepted }: ComparisonResult): boolean {
-  return verdict === 'unchanged' && code?.noneRan === true && accepted.length === 0;
+  return verdict === 'unchanged' && (code?.noneTried ?? code?.noneRan) === true && accepted.length === 0;
 }
 
 /** A frontend that cannot be stepped advises real time, in which nothing can be compared. */

@@ -86,3 +86,21 @@ test('the fixtures of earlier fixes to a changed class all run, however short th
   const result = await compareBuilds({ ...search, ...builds, fixedBugs: [...others, ...ofChange], timeLimitMs: 0 });
   expect(result).toMatchObject({ verdict: 'violates', replayed: 10 });
 });
+
+test('the fixtures that reach a changed method run first, and the others only after the search', async () => {
+  const order: string[] = [];
+  const buildOf = (digest: number): Adapter => {
+    const adapter = build();
+    const lines = [{ number: 1, digest, targets: [], probe: 0, branches: [] }];
+    const code = async () => ({ methods: [{ file: 'a/A.java', name: 'A.run', digest, lines }], others: {} });
+    const seeds = () => ({ scenarios: [], ways: {}, fixtures: { 'A.run': [{ line: 1, ids: ['reaching'] }] } });
+    return { ...adapter, stepping: { ...(adapter.stepping ?? expect.unreachable()), code, seeds } };
+  };
+  const fixedBugs = ['before', 'reaching', 'after'].map((id) => ({ id, scenario: known.scenario }));
+  await compareBuilds({
+    ...{ ...search, fixedBugs, runs: 2, base: buildOf(1), target: buildOf(2) },
+    onExtra: (doing) => order.push(...(/^examining (.*)/.exec(doing)?.slice(1) ?? [])),
+    onProgress: (runs) => order.push(`scenario ${runs}`),
+  });
+  expect(order).toEqual(['reaching', 'scenario 1', 'scenario 2', 'before', 'after']);
+});

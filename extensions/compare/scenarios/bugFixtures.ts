@@ -7,7 +7,8 @@ import { isAmong } from '../examining/promises.ts';
 import { skipIfRefused } from '../examining/shrink.ts';
 import type { Build } from '../traces/build.ts';
 import type { BugScenario } from '../types.ts';
-import type { Drawn } from './draw.ts';
+import { type Drawn, type Guide, nearestCallers } from './draw.ts';
+import { fixturesToward } from './seeds.ts';
 
 /** So many fixtures come before each scenario, so that they and the search share the first minutes. */
 export const FIXTURES_AT_ONCE = 8;
@@ -21,6 +22,8 @@ export class BugFixtures {
   /** Those whose bug the base has. */
   readonly #present: BugScenario[] = [];
   #required: readonly BugScenario[] = [];
+  /** Those that are not known to reach the change. While the change is unknown, there are none. */
+  #unrelated: readonly BugScenario[] = [];
 
   constructor(base: Build, all: readonly BugScenario[] = []) {
     const { adapter } = base;
@@ -39,17 +42,44 @@ export class BugFixtures {
     return this.due - this.#left.length;
   }
 
+  /** How many were not compared, because the base has their bug. */
+  get leftOut(): number {
+    return this.#present.length;
+  }
+
+  /** Whether one is left that may reach the change. */
+  get hasRelated(): boolean {
+    return this.#left.some((each) => !this.#unrelated.includes(each));
+  }
+
   /** Whether one is left whose fix the change could have undone. */
   get hasRequired(): boolean {
     return this.#required.some((each) => this.#left.includes(each));
   }
 
-  /** Puts those first whose fix, failure or pause names a class of these source files. */
-  prefer(files: readonly string[]): void {
+  /**
+   * Puts those first whose fix has changed a class of these source files. Then follow those that are known to reach the changed methods,
+   * and those whose failure or pause names such a class.
+   */
+  prefer(files: readonly string[], guide?: Guide): void {
     const classes = new Set(files.map((file) => posix.basename(file, '.java')));
-    this.#putFirst((each) => namesIn(each).some((name) => classes.has(name)));
+    const reaching = this.#reaching(guide);
+    const isNamed = (each: BugScenario): boolean => namesIn(each).some((name) => classes.has(name));
+    this.#putFirst(isNamed);
+    for (const id of reaching.toReversed()) this.#putFirst((each) => each.id === id);
     this.#required = this.#left.filter(({ fixedClasses }) => fixedClasses?.some((name) => classes.has(name)));
     this.#putFirst((each) => this.#required.includes(each));
+    const isMeasured = guide !== undefined && guide.changed.length > 0 && guide.otherFiles.length === 0;
+    const isRelated = (each: BugScenario): boolean =>
+      isNamed(each) || reaching.includes(each.id) || this.#required.includes(each);
+    this.#unrelated = isMeasured ? this.#left.filter((each) => !isRelated(each)) : [];
+  }
+
+  #reaching(guide: Guide | undefined): readonly string[] {
+    const corpus = this.#base.adapter.stepping?.seeds?.();
+    if (corpus === undefined || guide === undefined) return [];
+    const direct = fixturesToward(corpus, guide.changed);
+    return direct.length > 0 ? direct : fixturesToward(corpus, nearestCallers(guide));
   }
 
   /** Puts those of deadlocks first, and tells how many are left. */

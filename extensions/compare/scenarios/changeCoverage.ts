@@ -1,14 +1,27 @@
-import { type ChangedMethod, type Code, type Hits, otherChangedFiles } from '../../../adapters/adapter.ts';
+import {
+  type Adapter,
+  type ChangedMethod,
+  type Code,
+  changedMethods,
+  type Guard,
+  type Hits,
+  otherChangedFiles,
+} from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { loopsAround, writersFor } from '../../../engine/scenarios/pauses/neighbours.ts';
 import { withUsersOfFields } from '../../../engine/scenarios/pauses/windows.ts';
+import type { Cues } from '../../simulation/scenarios/cues.ts';
 import { EVERY_STATEMENT } from '../../simulation/scenarios/everyStatement.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
+import { type Concurrency, concurrencyOf, cuesOf, type Edit, guardsOf } from './aim.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
+import { untriedIn } from './tried.ts';
 
 /** Changed files get probes on demand, unless there are more than in any pull request. */
 const MOST_FILES = 200;
+/** The surroundings of so many changed methods are looked up. A larger change is spread too widely to aim at. */
+const MOST_SURROUNDED = 300;
 
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */
 export class ChangeCoverage implements Guide {
@@ -18,14 +31,19 @@ export class ChangeCoverage implements Guide {
   readonly racing: readonly ChangedMethod[];
   /** Those in which that is less likely. */
   readonly nearby: readonly ChangedMethod[];
+  /** How likely the change is to open a race. */
+  readonly concurrency: Concurrency;
   readonly #edits: Both<Edits>;
 
-  constructor(base: Code, target: Code) {
-    this.#edits = { base: new Edits(base, target), target: new Edits(target, base) };
+  /** @param edits the changed methods of each build with their surroundings, where those are known */
+  constructor(base: Code, target: Code, edits: Both<readonly Edit[]> = editsIn({ base, target })) {
+    this.#edits = { base: new Edits(base, edits.base), target: new Edits(target, edits.target) };
     this.changed = [...this.#edits.target.changed, ...this.#edits.base.changed];
-    this.racing = [...withUsersOfFields(this.ofTarget, target), ...writersFor(this.ofTarget, target)];
-    this.nearby = loopsAround(this.ofTarget, target);
     this.otherFiles = otherChangedFiles(target, base);
+    this.concurrency = this.otherFiles.length > 0 ? 'lock' : concurrencyOf([...edits.base, ...edits.target]);
+    const suspects = this.concurrency === 'nothing' ? [] : this.ofTarget;
+    this.racing = [...withUsersOfFields(suspects, target), ...writersFor(suspects, target)];
+    this.nearby = loopsAround(suspects, target);
   }
 
   /** Notes what a run has hit on one build. */
@@ -53,9 +71,42 @@ export class ChangeCoverage implements Guide {
     return source !== EVERY_STATEMENT && this.otherFiles.length === 0 && this.#edits.target.isAstray(source);
   }
 
-  /** Whether some changed method of the target may not have run yet. */
+  /** Whether some changed method of the target has not run yet, and a statement may lead to it. */
   hasUnentered(): boolean {
-    return this.otherFiles.length > 0 || this.#edits.target.hasUnentered();
+    const mayBeOfStatement = (edit: Edit): boolean => {
+      const kinds = new Set(guardsOf([edit]).map(({ kind }) => kind));
+      return kinds.has('statement') || !kinds.has('job');
+    };
+    return this.otherFiles.length > 0 || this.#edits.target.unentered.some(mayBeOfStatement);
+  }
+
+  /** The callers of the changed methods that have not run yet, the nearest first. */
+  get approaches(): readonly ChangedMethod[] {
+    return [...this.#edits.target.approaches, ...this.#edits.base.approaches];
+  }
+
+  /** Whether a changed line of either build is still to be tried. */
+  get hasUntried(): boolean {
+    return this.#open.length > 0;
+  }
+
+  /** What guards the edits that are still to be tried, or all edits once each has been. */
+  guards(): readonly Guard[] {
+    return guardsOf(this.#aimedAt);
+  }
+
+  /** The words around the same edits. */
+  cues(): Cues {
+    return cuesOf(this.#aimedAt);
+  }
+
+  get #open(): readonly Edit[] {
+    return [...this.#edits.target.open, ...this.#edits.base.open];
+  }
+
+  get #aimedAt(): readonly Edit[] {
+    const open = this.#open;
+    return open.length > 0 ? open : [...this.#edits.target.changed, ...this.#edits.base.changed];
   }
 
   /** The last step in which the latest run has entered a method of the changed files for the first time. */
@@ -92,6 +143,13 @@ export function codeChangeOf(
   const partlyRan = places(({ untaken }) => untaken).filter((place) => ran.has(place));
   const noneRan =
     methods.length + otherFiles.length > 0 && byMethod.every((each) => each.neverRan.length === each.lines.length);
+  // A line that only prepares a condition or a look-up shows nothing while that has not been tried.
+  const deciding = byMethod.some((each) => (each.deciding ?? []).length > 0);
+  const noneTried =
+    methods.length + otherFiles.length > 0 &&
+    byMethod.every((each) =>
+      (deciding ? (each.deciding ?? []) : each.lines).every((line) => untriedIn(each).includes(line)),
+    );
   return {
     methods,
     otherFiles,
@@ -100,11 +158,40 @@ export function codeChangeOf(
     partlyRan,
     byMethod,
     ...(noneRan && { noneRan }),
+    ...(noneTried && { noneTried }),
   };
 }
 
+/** The source files in which two builds differ. There are none unless both tell their code. */
+export async function changedFilesOf(options: ComparisonOptions): Promise<readonly string[]> {
+  const code = await codeOf(options);
+  return code === undefined ? [] : new ChangeCoverage(code.base, code.target).files;
+}
+
 /** Undefined unless both builds tell their code. */
-export async function changeCoverageOf({ base, target }: ComparisonOptions): Promise<ChangeCoverage | undefined> {
+export async function changeCoverageOf(options: ComparisonOptions): Promise<ChangeCoverage | undefined> {
+  const code = await codeOf(options);
+  if (code === undefined) return undefined;
+  const edits = editsIn(code);
+  if (!('mode' in options.base)) return new ChangeCoverage(code.base, code.target, edits);
+  const [base, target] = await Promise.all([
+    surrounded(edits.base, options.base),
+    surrounded(edits.target, options.target),
+  ]);
+  return new ChangeCoverage(code.base, code.target, { base, target });
+}
+
+function editsIn({ base, target }: Both<Code>): Both<readonly Edit[]> {
+  return { base: changedMethods(base, target), target: changedMethods(target, base) };
+}
+
+async function surrounded(edits: readonly Edit[], { stepping }: Adapter): Promise<readonly Edit[]> {
+  const methods = edits.slice(0, MOST_SURROUNDED).map(({ method: { file, name } }) => ({ file, name }));
+  const found = (await stepping?.surroundings?.(methods)) ?? [];
+  return edits.map((edit, nth) => ({ ...edit, surroundings: found[nth] }));
+}
+
+async function codeOf({ base, target }: ComparisonOptions): Promise<Both<Code> | undefined> {
   const [before, after] = await Promise.all([
     'mode' in base ? base.stepping?.code?.() : base.code,
     target.stepping?.code?.(),
@@ -115,10 +202,10 @@ export async function changeCoverageOf({ base, target }: ComparisonOptions): Pro
     const [old = before, own = after] = await Promise.all(
       [base, target].map(({ stepping }) => stepping?.code?.(files)),
     );
-    return new ChangeCoverage(old, own);
+    return { base: old, target: own };
   }
-  if ('mode' in base || base.recordedBy === undefined) return new ChangeCoverage(before, after);
-  return new ChangeCoverage(probedAlike(before, after), probedAlike(after, before));
+  if ('mode' in base || base.recordedBy === undefined) return { base: before, target: after };
+  return { base: probedAlike(before, after), target: probedAlike(after, before) };
 }
 
 /** Without the files that have probes under only one of two kits. Their digests are of different kinds, and would always differ. */

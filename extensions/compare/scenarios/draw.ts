@@ -3,6 +3,7 @@ import {
   type Adapter,
   type ChangedMethod,
   carriesOut,
+  type Guard,
   type SeedCorpus,
   TargetError,
 } from '../../../adapters/adapter.ts';
@@ -19,16 +20,21 @@ import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { drawableSuites, isSharedDataSuite } from '../../../engine/scenarios/walking/suites.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { suites as allSuites } from '../../../properties/questions/index.ts';
+import type { Cues } from '../../simulation/scenarios/cues.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
+import { withGuards } from './guards.ts';
 import { seedsToward } from './seeds.ts';
-import { type ChangedCode, comparisonSources } from './sources.ts';
+import { type ChangedCode, comparisonSources, GUARDED } from './sources.ts';
 import { withFlips, withShortIntervals } from './switches.ts';
 
 /** A stepped system takes about a second for so many commands, and shrinking runs them many times. */
 const STEPPED_LENGTH = 60;
 /** A source that keeps missing the change gets one in so many of its turns. */
 const ASTRAY_TURNS = 3;
+const NEAREST_CALLERS = 4;
+/** A guard in a changed method is turned in one of so many scenarios. A seed or a variation may need the usual value to get there. */
+const guardOdds = { guarded: 2, other: 4 };
 /** The code that finds, fetches, checks or loads a snapshot. */
 const RESTORING = /restor|SnapshotConfig|ImageLoader|loadImage|checksum|MetaBlockReader|persist\/Storage\./i;
 
@@ -43,6 +49,12 @@ export interface Guide {
   isAstray?(source: string): boolean;
   /** Whether it has a method that no run has entered. */
   hasUnentered?(): boolean;
+  /** The callers of such methods, the nearest first. */
+  readonly approaches?: readonly ChangedMethod[];
+  /** What decides whether it runs. */
+  guards?(): readonly Guard[];
+  /** The words of the code around it. */
+  cues?(): Cues;
 }
 
 /** The scenario of a run. */
@@ -84,9 +96,12 @@ export function scenariosFor(
     // With other sizes, a seed or a variation could miss the branch for which it was chosen.
     const maySkew = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation';
     const sized = generateOnce(sizing, (random) => (maySkew && oneIn(random, 2) ? withUnequalTablets(cut) : cut));
-    const configured = generateOnce(flipping, (random) =>
-      withFlips(withShortIntervals(sized, intervals, codeOf(guide), random), switches, codeOf(guide), random),
-    );
+    const guards = guide?.guards?.() ?? [];
+    const periodic = [...codeOf(guide), ...guards.flatMap(({ kind, name }) => (kind === 'job' ? name : []))];
+    const configured = generateOnce(flipping, (random) => {
+      const guarded = withGuards(sized, guards, guardOdds[drawn.source === GUARDED ? 'guarded' : 'other'], random);
+      return withFlips(withShortIntervals(guarded, intervals, periodic, random), switches, codeOf(guide), random);
+    });
     return { ...drawn, scenario: { ...configured, profile: profile.name, suite: options.suite } };
   };
 }
@@ -113,13 +128,22 @@ export function* guidedScenarios(
 }
 
 function changeOf(corpus: SeedCorpus, options: WalkOptions, guide: Guide | undefined): ChangedCode {
+  const direct = seedsToward(corpus, guide?.changed ?? []);
+  const aimed = direct.length > 0 ? direct : seedsToward(corpus, nearestCallers(guide));
   return {
     corpus: corpus.scenarios.filter((scenario) => fits(scenario, options)),
-    aimed: seedsToward(corpus, guide?.changed ?? []).filter(({ scenario }) => fits(scenario, options)),
+    aimed: aimed.filter(({ scenario }) => fits(scenario, options)),
     topics: topicsOf(codeOf(guide)),
+    guards: () => guide?.guards?.() ?? [],
+    cues: () => guide?.cues?.() ?? new Map(),
     prefixes: () => guide?.prefixes() ?? [],
     hasUnentered: () => guide?.hasUnentered?.() === true,
   };
+}
+
+/** Where nothing is known to reach a change itself, what reaches these comes closest. */
+export function nearestCallers(guide: Guide | undefined): readonly ChangedMethod[] {
+  return guide?.approaches?.slice(0, NEAREST_CALLERS) ?? [];
 }
 
 /** The names of the changed methods and files, with their packages. */

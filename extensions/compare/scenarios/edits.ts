@@ -5,17 +5,13 @@
  * hits a probe. New scenarios are made by varying the prefixes of probes that are seldom hit.
  */
 
-import {
-  type ChangedMethod,
-  type Code,
-  changedMethods,
-  type Hits,
-  type SourceLine,
-} from '../../../adapters/adapter.ts';
+import type { ChangedMethod, Code, Hits } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { MethodCoverage } from '../types.ts';
+import { type Approach, approachesTo, type Edit } from './aim.ts';
 import type { Drawn } from './draw.ts';
+import { coverageOf, probesOf, untriedIn } from './tried.ts';
 
 /** After fewer runs all code still looks rare. */
 const UNSTEERED_RUNS = 4;
@@ -39,13 +35,16 @@ interface Reach {
 
 /** The methods of one build that are missing or different in the other, and the shortest scenarios that reach them. */
 export class Edits {
-  readonly changed: readonly ChangedMethod[];
+  readonly changed: readonly Edit[];
   /** The last step in which the latest run has entered a method of the changed files that no run had entered. */
   noveltyAt: number | undefined;
   /** The first probes of the methods of those files that are still to be entered. */
   readonly #unentered: Set<number>;
   /** The probes of the whole methods, which lead toward a line that has not run yet. */
   readonly #probes: readonly number[];
+  readonly #approaches: ReadonlyMap<Edit, readonly Approach[]>;
+  /** The probes of those callers. */
+  readonly #probesOnTheWay: readonly number[];
   readonly #reached = new Map<number, Reach>();
   /** Also those that have run outside the search. */
   readonly #ran = new Set<number>();
@@ -54,14 +53,20 @@ export class Edits {
   readonly #entries = new Map<string | undefined, boolean[]>();
   #runs = 0;
 
-  constructor(own: Code, other: Code) {
-    this.changed = changedMethods(own, other);
+  /** @param changed the methods of `own` that the other build lacks or has otherwise */
+  constructor(own: Code, changed: readonly Edit[]) {
+    this.changed = changed;
     const files = new Set(this.changed.map(({ method }) => method.file));
     this.#unentered = new Set(
       own.methods.flatMap(({ file, lines }) => (files.has(file) ? (lines[0]?.probe ?? []) : [])),
     );
     this.#atStart = new Set(own.atStart);
     this.#probes = this.changed.flatMap(({ method }) => method.lines.flatMap(probesOf));
+    const methods = grouped(own.methods, ({ name }) => name);
+    this.#approaches = new Map(changed.map((edit) => [edit, approachesTo(edit, methods)]));
+    this.#probesOnTheWay = [...this.#approaches.values()]
+      .flat()
+      .flatMap(({ method }) => method.lines.flatMap(probesOf));
   }
 
   /** Whether any run has hit a probe of these methods. */
@@ -75,10 +80,11 @@ export class Edits {
     if (scenario.commands.some((command) => command.do === 'pause')) return;
     this.#noteNovelty(hits);
     this.note(hits);
+    const probes = new Set([...this.#probes, ...this.#probesOnTheWay]);
     this.#entries.set(source, [...(this.#entries.get(source) ?? []), this.#probes.some((probe) => hits.has(probe))]);
     const counted = source === 'variation' || source === 'aimed' ? 0 : 1;
     this.#runs += counted;
-    for (const probe of this.#probes) {
+    for (const probe of probes) {
       const length = hits.get(probe);
       if (length === undefined) continue;
       const { runs = 0, prefixes = [] } = this.#reached.get(probe) ?? {};
@@ -96,9 +102,13 @@ export class Edits {
     }
   }
 
-  /** Whether one of the methods has not run. A declaration has no lines, so nobody knows that it has been used. */
-  hasUnentered(): boolean {
-    return this.changed.some(({ method }) => !method.lines.some(({ probe }) => this.#ran.has(probe)));
+  /** The edits whose methods have not run. A declaration has no lines, so nobody knows that it has been used. */
+  get unentered(): readonly Edit[] {
+    return this.changed.filter((edit) => !this.#hasEntered(edit));
+  }
+
+  #hasEntered({ method }: Edit): boolean {
+    return method.lines.some(({ probe }) => this.#ran.has(probe));
   }
 
   /** Notes what any run has hit, without keeping the way there. */
@@ -109,23 +119,43 @@ export class Edits {
   /** Whether no run of a source has entered these methods, although another has. */
   isAstray(source: string): boolean {
     const entries = this.#entries.get(source) ?? [];
-    return this.#reached.size > 0 && entries.length >= TRIALS && !entries.includes(true);
+    return this.#ran.size > 0 && entries.length >= TRIALS && !entries.includes(true);
   }
 
-  /** The ways to what is rare. The rarer it is, and the nearer to a changed branch that is still to be taken, the more they weigh together. */
+  /** The edits that have a line which is still to be tried. */
+  get open(): readonly Edit[] {
+    const names = new Set(this.coverage().flatMap((each) => (untriedIn(each).length > 0 ? each.method : [])));
+    return this.changed.filter(({ method }) => names.has(method.name));
+  }
+
+  /** The callers of the edits that no run has entered, the nearest first. */
+  get approaches(): readonly Approach[] {
+    return [...this.#approaches]
+      .flatMap(([edit, approaches]) => (this.#hasEntered(edit) ? [] : approaches))
+      .sort((one, other) => one.distance - other.distance);
+  }
+
+  /**
+   * The ways to what is rare. The rarer it is, and the nearer to a changed branch that is still to be taken, the more they weigh together.
+   * While an edit has not been entered, the scenarios that came closest to it in its callers stand in for it.
+   */
   prefixes(): readonly Prefix[] {
     if (this.#runs < UNSTEERED_RUNS) return [];
-    return this.changed.flatMap(({ method, lines }) => {
-      const open = lines.filter((line) => !probesOf(line).every((probe) => this.isHit(probe)));
-      const places = open.map((line) => method.lines.indexOf(line));
-      return method.lines.flatMap((line, place) => {
-        const distance = Math.min(...places.map((other) => Math.abs(other - place)));
-        const near = distance === 0 ? OPEN_WEIGHT * AIM_WEIGHT : Math.ceil(AIM_WEIGHT / distance);
-        const worth = Math.max(near, lines.includes(line) ? AIM_WEIGHT : 0);
-        // An edit that has run may matter only together with a rare branch elsewhere in its method.
-        const probes = worth === 0 ? line.branches : probesOf(line);
-        return probes.flatMap((probe) => this.#waysTo(probe, Math.max(1, worth)));
-      });
+    const approaches = this.approaches.filter(({ method }) => method.lines.some(({ probe }) => this.isHit(probe)));
+    const closest = approaches.filter(({ distance }) => distance === approaches[0]?.distance);
+    return [...this.changed, ...closest].flatMap((each) => this.#waysInto(each));
+  }
+
+  #waysInto({ method, lines }: ChangedMethod): readonly Prefix[] {
+    const open = lines.filter((line) => !probesOf(line).every((probe) => this.isHit(probe)));
+    const places = open.map((line) => method.lines.indexOf(line));
+    return method.lines.flatMap((line, place) => {
+      const distance = Math.min(...places.map((other) => Math.abs(other - place)));
+      const near = distance === 0 ? OPEN_WEIGHT * AIM_WEIGHT : Math.ceil(AIM_WEIGHT / distance);
+      const worth = Math.max(near, lines.includes(line) ? AIM_WEIGHT : 0);
+      // An edit that has run may matter only together with a rare branch elsewhere in its method.
+      const probes = worth === 0 ? line.branches : probesOf(line);
+      return probes.flatMap((probe) => this.#waysTo(probe, Math.max(1, worth)));
     });
   }
 
@@ -135,43 +165,8 @@ export class Edits {
     return runs > COMMON_SHARE * this.#runs ? [] : prefixes.map((prefix) => ({ ...prefix, weight }));
   }
 
-  /** What has not run of each method. Overloads count as one. */
+  /** What has been tried of each method. */
   coverage(): Omit<MethodCoverage, 'side'>[] {
-    const namesakes = grouped(this.changed, ({ method }) => `${method.file} ${method.name}`);
-    return [...namesakes.values()].flatMap((group) => {
-      const [method, all] = [group[0]?.method, group.flatMap(editedLinesOf)];
-      const numbers = (isMeant: (line: SourceLine) => boolean): number[] =>
-        [...new Set(all.filter(isMeant).map(({ number }) => number))].sort((one, other) => one - other);
-      const ran = new Set(numbers(({ probe }) => this.#ran.has(probe)));
-      if (method === undefined || all.length === 0) return [];
-      return {
-        file: method.file,
-        method: method.name,
-        lines: numbers(() => true),
-        neverRan: numbers(({ number }) => !ran.has(number)),
-        atStart: numbers(({ number, probe }) => !ran.has(number) && this.#atStart.has(probe)),
-        untaken: numbers(({ branches }) => !branches.every((probe) => this.#ran.has(probe))),
-      };
-    });
+    return coverageOf(this.changed, this.#ran, this.#atStart);
   }
-}
-
-function probesOf({ probe, branches }: SourceLine): readonly number[] {
-  return [probe, ...branches];
-}
-
-function editedLinesOf(changed: ChangedMethod): readonly SourceLine[] {
-  return withoutRethrows(changed).filter((line) => changed.bordering?.includes(line) !== true);
-}
-
-/** The compiler copies a `finally` block for exceptions, and gives their rethrow the line of its closing brace. Nobody has written that. */
-function withoutRethrows({ method, lines }: ChangedMethod): readonly SourceLine[] {
-  return lines.filter((line) => {
-    const earlier = method.lines.slice(0, method.lines.indexOf(line));
-    const copy = earlier.pop();
-    const isBare = line.call === undefined && line.targets.length === 0;
-    const isCopied =
-      copy?.call !== undefined && earlier.some(({ number, call }) => number === copy.number && call !== undefined);
-    return !(isBare && isCopied && line.number === copy.number + 1);
-  });
 }

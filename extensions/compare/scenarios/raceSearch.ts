@@ -15,14 +15,19 @@ import { isPaused, stepsBeforePause } from '../traces/divergence.ts';
 import type { Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import type { Both, Side } from '../types.ts';
+import type { Concurrency } from './aim.ts';
 import type { ChangeCoverage } from './changeCoverage.ts';
 import type { Drawn } from './draw.ts';
 
 /** What a finding calls the source of a race. */
 const RACE_SOURCE = 'edit-pause';
 
-/** Races get so many times the effort of the other scenarios. Those run on two builds, and read more. */
-const shares = { first: 3.5, later: 1 };
+/** Races get so many times the effort of the other scenarios, by what the change touches. Those run on two builds, and read more. */
+const shares = {
+  lock: { first: 3.5, later: 1 },
+  state: { first: 0.5, later: 0.25 },
+  nothing: { first: 0, later: 0 },
+} satisfies Record<Concurrency, object>;
 const LIKELY_RACES = 200;
 /** The effort that is saved up while no run reaches the change. */
 const MOST_SAVED = 2_000;
@@ -101,8 +106,8 @@ export class RaceSearch {
   }
 
   /** Counts the scenario of the search that was measured last. While the builds differ without a race, the time is for that. */
-  earn(scenario: Scenario): void {
-    const share = this.#haveParted ? -1 : shares[this.#count < LIKELY_RACES ? 'first' : 'later'];
+  earn(scenario: Scenario, concurrency: Concurrency = 'lock'): void {
+    const share = this.#haveParted ? -1 : shares[concurrency][this.#count < LIKELY_RACES ? 'first' : 'later'];
     this.#effort = Math.min(MOST_SAVED, this.#effort + share * effortOf(scenario));
   }
 

@@ -20,8 +20,19 @@ export function seedsToward(
   );
 }
 
+/** The ids of the fixtures that reach rare branches of these methods: the nearest to a changed line first, and then the rarest. */
+export function fixturesToward({ fixtures = {} }: SeedCorpus, changed: readonly ChangedMethod[]): readonly string[] {
+  const byMethod = new Map(Object.entries(fixtures));
+  const ranked = changed
+    .flatMap((each) =>
+      (byMethod.get(each.method.name) ?? []).map(({ line, ids }) => ({ ids, cost: costOf({ line, rank: 0 }, each) })),
+    )
+    .sort((one, other) => one.cost - other.cost || one.ids.length - other.ids.length);
+  return [...new Set(ranked.flatMap(({ ids }) => ids))];
+}
+
 /** A line that has been edited since the corpus was made counts as the farthest. */
-function costOf({ line, rank }: Way, { method, lines }: ChangedMethod): number {
+function costOf({ line, rank }: Pick<Way, 'line' | 'rank'>, { method, lines }: ChangedMethod): number {
   const changed = lines.map((each) => method.lines.indexOf(each));
   const distances = method.lines.flatMap(({ digest }, nth) =>
     digest === line ? changed.map((place) => Math.abs(place - nth)) : [],

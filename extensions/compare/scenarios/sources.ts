@@ -1,3 +1,4 @@
+import type { Guard } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { inTurn } from '../../../engine/scenarios/random.ts';
 import { type Drawing, isSteppedSharedData, sourcesFor } from '../../../engine/scenarios/sources.ts';
@@ -7,9 +8,19 @@ import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { subjectsToCompare } from '../../../model/grammar/grammar.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { combination, combinationCount } from '../../simulation/scenarios/combinations.ts';
-import { EVERY_STATEMENT, everyClause, everyStatement } from '../../simulation/scenarios/everyStatement.ts';
+import type { Cues } from '../../simulation/scenarios/cues.ts';
+import {
+  EVERY_STATEMENT,
+  everyClause,
+  everyStatement,
+  subjectsToward,
+} from '../../simulation/scenarios/everyStatement.ts';
 import { excerpt, exploringSwarm, variationAmong } from '../../simulation/scenarios/exploring.ts';
+import { cuedOverlap } from '../../simulation/scenarios/overlaps/overlap.ts';
 import { inspectionRows, sharedDataRows, simulationSources } from '../../simulation/scenarios/sources.ts';
+
+/** The name of the source that combines what the code around the change names. */
+export const GUARDED = 'guarded';
 
 /** What the sources of a comparison draw for. */
 export interface ComparedDrawing extends Drawing {
@@ -31,6 +42,10 @@ export interface ChangedCode {
   prefixes(): readonly Prefix[];
   /** Whether there is a changed method that no run has entered. */
   hasUnentered?(): boolean;
+  /** What decides whether the change runs. */
+  guards?(): readonly Guard[];
+  /** The words of the code around it. */
+  cues?(): Cues;
 }
 
 /** The sources that aim at the change, and then those of a campaign. */
@@ -45,17 +60,22 @@ export function comparisonSources({ options, change, restoresFirst, ...drawing }
 function aimedAt(change: ChangedCode, options: WalkOptions): readonly Source[] {
   const { aimed, corpus, topics } = change;
   const sql = options.capabilities.has('statement');
+  const cues = (): Cues => change.cues?.() ?? new Map();
+  const canOverlap = cues().size > 0 && options.capabilities.has('monitor') && options.capabilities.has('unmodelled');
+  const subjects = subjectsToward(change.guards?.() ?? []);
+  const ofSubject: Source['draw'] = (nth, random) => everyStatement(inTurn(subjects, nth), options, random);
   const whileUnentered: Source['draw'] = (nth, random) =>
-    change.hasUnentered?.() === true ? everyStatement(nth, options, random) : undefined;
+    change.hasUnentered?.() === true ? ofSubject(nth, random) : undefined;
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return table([
     ['aimed',         true, early(3, 7, aimed.length),             (nth, random) => excerpt(inTurn(aimed, nth), options, random)],
+    [GUARDED,         canOverlap, share(1, 3),                     (_, random) => cuedOverlap(cues(), options, random)],
     [EVERY_STATEMENT, sql,  share(1, 2, subjectsToCompare.length), whileUnentered],
-    ['variation',     true, share(1, 2),                           (_, random) => variationAmong(change.prefixes(), topics, options, random)],
+    ['variation',     true, share(1, 2),                           (_, random) => variationAmong(change.prefixes(), topics, options, random, cues())],
     // The swarms below have unmodelled commands already.
     ...inspectionRows(options).filter(([name]) => name !== 'unmodelled'),
     ['clauses',       sql,  share(1, 3, 2),                        (nth, random) => everyClause(nth, options, random)],
-    ['subject',       sql,  share(1, 8),                           (nth, random) => everyStatement(nth, options, random)],
+    ['subject',       sql,  share(1, 8),                           ofSubject],
     ['focused',       true, share(2, 3),                           (nth, random) => exploringSwarm(inTurn(topics, nth), options, random)],
     ['combination',   true, share(1, 3, combinationCount),         (nth, random) => combination(nth, options, random)],
     ['corpus',        true, share(1, 2, corpus.length),            (nth) => corpus[nth]],

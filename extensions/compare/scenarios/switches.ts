@@ -20,31 +20,33 @@ export function withFlips(
     base.every((each) => each.name !== name)
       ? oneIn(random, odds.added)
       : readers.some((each) => changed.includes(each)) && oneIn(random, odds.read);
-  return beginningWith(target.filter(isFlipped).map(flipped), scenario);
+  return withCommandsAt(scenario, 0, target.filter(isFlipped).map(flipped));
 }
 
-/** In half of the scenarios, the periodic work of a changed class is due every few seconds. */
+/** In half of the scenarios, the periodic work of these classes is due every few seconds. */
 export function withShortIntervals(
   scenario: Scenario,
   intervals: readonly ConfigInterval[],
   changed: readonly string[],
   random: Random,
 ): Scenario {
-  const classOf = (method: string): string => method.replace(/[.$].*/, '');
+  const classOf = (method: string): string => method.replace(/.*\//, '').replace(/[.$].*/, '');
   const classes = new Set(changed.map(classOf));
   const shortened = intervals.filter(
     ({ readers }) => readers.some((each) => classes.has(classOf(each))) && oneIn(random, 2),
   );
-  return beginningWith(
-    shortened.map(({ name, short }) => unmodelledSetting(name, String(short))),
+  return withCommandsAt(
     scenario,
+    0,
+    shortened.map(({ name, short }) => unmodelledSetting(name, String(short))),
   );
 }
 
-function beginningWith(first: readonly Command[], scenario: Scenario): Scenario {
+/** The scenario with further commands before the one at this place. */
+export function withCommandsAt(scenario: Scenario, place: number, more: readonly Command[]): Scenario {
   return {
     ...scenario,
-    commands: [...first, ...scenario.commands],
-    choices: [...first.map(() => []), ...scenario.choices],
+    commands: scenario.commands.toSpliced(place, 0, ...more),
+    choices: scenario.choices.toSpliced(place, 0, ...more.map(() => [])),
   };
 }

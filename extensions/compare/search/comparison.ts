@@ -108,7 +108,7 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
     this.#laws = lawSymptoms({ base: await sides.lawsOfBase(), target: await brokenLaws(sides.target, sides.seed) });
     this.holding = await holdingOf(accepted, sides, this.#laws);
     this.findings = new Findings(sides.examiner, this.holding);
-    sides.live?.fixtures.prefer(this.coverage?.files ?? []);
+    sides.live?.fixtures.prefer(this.coverage?.files ?? [], this.coverage);
     this.#announce();
   }
 

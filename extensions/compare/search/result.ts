@@ -1,4 +1,5 @@
 import { type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { counted } from '../../../reports/text.ts';
 import { verdictOf, withoutRealTime } from '../results/verdict.ts';
 import type { ComparisonResult } from '../types.ts';
 import type { Comparison } from './comparison.ts';
@@ -58,11 +59,13 @@ function extraCounts({
   sides,
   replayed,
   workloads,
-}: Comparison): Pick<ComparisonResult, 'replayed' | 'races' | 'workloads' | 'upgrades'> {
+}: Comparison): Pick<ComparisonResult, 'replayed' | 'leftOut' | 'races' | 'workloads' | 'upgrades'> {
   const upgrades = sides.upgrades?.counts;
   const races = sides.live?.races ?? 0;
+  const leftOut = sides.live?.fixtures.leftOut ?? 0;
   return {
     ...(replayed > 0 && { replayed }),
+    ...(leftOut > 0 && { leftOut }),
     ...(races > 0 && { races }),
     ...(workloads.done > 0 && { workloads: workloads.done }),
     ...(upgrades !== undefined && upgrades.readings > 0 && { upgrades: { ...upgrades } }),
@@ -76,14 +79,13 @@ function shortfalls(comparison: Comparison): string[] {
   const { runs: recorded, live, otherKit } = sides;
   const due = Math.min(options.runs ?? recorded ?? 0, recorded ?? Number.POSITIVE_INFINITY);
   const done = scenarios + (otherKit?.incomparable ?? 0);
-  return Object.entries({
-    ...(options.upgrade !== true && {
-      scenarios: { due, done },
-      fixtures: live?.fixtures ?? { due: 0, done: 0 },
-    }),
-    workloads,
-    upgrades,
-  })
-    .filter(([, count]) => count.done < count.due)
-    .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`);
+  const fixtures = options.upgrade === true ? undefined : live?.fixtures;
+  const left = (fixtures?.due ?? 0) - (fixtures?.done ?? 0);
+  const unrelated = fixtures?.hasRelated === false ? '; none of them is known to reach the change' : '';
+  return [
+    ...Object.entries({ ...(options.upgrade !== true && { scenarios: { due, done } }), workloads, upgrades })
+      .filter(([, count]) => count.done < count.due)
+      .map(([what, count]) => `the time ran out after ${count.done} of ${count.due} ${what}`),
+    ...(left > 0 ? [`the time ran out before ${counted(left, 'more fixture')}${unrelated}`] : []),
+  ];
 }

@@ -2,6 +2,7 @@ import { partitionClauses, tableClauses } from '../../../model/grammar/clauses.t
 
 /** The search of a comparison for changed code that only some statement reaches: first every form in turn, then variations of the hits. */
 
+import type { Guard } from '../../../adapters/adapter.ts';
 import { inTurn, oneIn, oneOf, type Random } from '../../../engine/scenarios/random.ts';
 import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { changeLeader, createTable, load, times, wait } from '../../../model/commands/script.ts';
@@ -11,6 +12,7 @@ import { type Choice, derived, derives, type Pattern } from '../../../model/gram
 import type { Subject } from '../../../model/grammar/subject.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
+import { stemsOf } from './cues.ts';
 
 /** The name of the source that goes through the subjects while changed code has not been entered. */
 export const EVERY_STATEMENT = 'every-statement';
@@ -39,7 +41,19 @@ export function everyStatement(nth: number, { profile, suite }: WalkOptions, ran
   return { profile: profile.name, suite, topology: plainCluster(3), commands, choices: commands.map(() => []) };
 }
 
-/** The same for the nth subject of optional clauses. A clause mostly adds a branch to a method that other statements enter too. */
+/** The numbers of all subjects. Those come first that have a statement or a table property among these guards, and the nearest before the others. */
+export function subjectsToward(guards: readonly Guard[]): readonly number[] {
+  const named = guards.filter(({ kind }) => kind === 'statement' || kind === 'property');
+  const wanted = named.map(({ name }) => stemsOf(name.replace(/(Stmt|Statement|Clause)$/, '')));
+  const ranks = subjectsToCompare.map(({ opening, statements }) => {
+    const patterns = [...opening, ...statements].map(stemsOf);
+    const rank = wanted.findIndex((stems) => patterns.some((own) => stems.every((stem) => own.includes(stem))));
+    return rank < 0 ? wanted.length : rank;
+  });
+  return [...ranks.keys()].sort((one, other) => (ranks[one] ?? 0) - (ranks[other] ?? 0));
+}
+
+/** All statements of the nth subject of optional clauses. A clause mostly adds a branch to a method that other statements enter too. */
 export function everyClause(nth: number, options: WalkOptions, random: Random): Scenario {
   return everyStatement(subjectsToCompare.indexOf(inTurn([partitionClauses, tableClauses], nth)), options, random);
 }

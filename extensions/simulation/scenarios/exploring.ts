@@ -9,6 +9,7 @@ import type { WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import { heal, settle } from '../../../model/commands/script.ts';
 import { eventOf } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import { type Cues, oneByCues } from './cues.ts';
 import { statementVariation } from './everyStatement.ts';
 import { Cast } from './overlaps/cast.ts';
 import { events } from './overlaps/events.ts';
@@ -91,6 +92,14 @@ const intruder: Disturbance = (stage) =>
 
 const anyEvent: Disturbance = (stage) => [oneOf(stage.random, events).commands(new Cast(stage))];
 
+function cuedDisturbance(cues: Cues): Disturbance {
+  const choices: readonly (readonly [name: string, kind: Disturbance])[] = [
+    ...Object.entries(everyDisturbance),
+    ...events.map(({ name, commands }): [string, Disturbance] => [name, (stage) => [commands(new Cast(stage))]]),
+  ];
+  return (stage) => oneByCues(stage.random, cues, choices, ([name]) => name)[1](stage);
+}
+
 /** What the journal lacks shows only under a new leader, and only until the backends have reported. */
 function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
   if (topic !== topics.journal) return kind;
@@ -105,6 +114,7 @@ function underNewLeader(topic: Topic, kind: Disturbance): Disturbance {
  * The steps that have led to some code, with other disturbances around the last of them, so that it meets other states. Most leave out
  * what came earlier: if they still reach the code, the next ones are cheaper.
  * @param other the way to another part of that code. Its last steps may be one of the disturbances.
+ * @param cues the words around that code, which choose further disturbances
  */
 export function variation(
   { scenario, length }: Omit<Prefix, 'weight'>,
@@ -112,6 +122,7 @@ export function variation(
   options: WalkOptions,
   random: Random,
   other?: Omit<Prefix, 'weight'>,
+  cues: Cues = new Map(),
 ): Scenario {
   const stage = Stage.after(scenario, length, random);
   if (stage === undefined) return exploringSwarm(topic, options, random);
@@ -122,6 +133,7 @@ export function variation(
   const lead = [...kept.filter((command, nth) => nth === 0 || isLasting(command)), ...last];
   const setting = oneIn(random, 4) ? settingAmong(topic.settings)(stage)[0] : [];
   const kinds = [intruder, anyEvent, everyDisturbance[oneOf(random, topic.disturbances)]];
+  if (cues.size > 0) kinds.push(cuedDisturbance(cues), cuedDisturbance(cues));
   if (other !== undefined && other.scenario !== scenario) kinds.push(endOf(other), endOf(other));
   for (let left = 1 + random.below(2); left > 0; left -= 1)
     lead.splice(Math.max(0, lead.length - 1 - random.below(6)), 0, ...oneOf(random, kinds)(stage)[0]);
@@ -161,6 +173,7 @@ export function variationAmong(
   among: readonly Topic[],
   options: WalkOptions,
   random: Random,
+  cues?: Cues,
 ): Scenario | undefined {
   const short = prefixes.filter(({ length }) => length < options.length);
   if (short.length === 0) return undefined;
@@ -168,7 +181,7 @@ export function variationAmong(
   const ofStatements = oneIn(random, FAULTS_ONE_IN)
     ? undefined
     : statementVariation(prefix.scenario, prefix.length, random);
-  return ofStatements ?? variation(prefix, oneOf(random, among), options, random, oneOf(random, short));
+  return ofStatements ?? variation(prefix, oneOf(random, among), options, random, oneOf(random, short), cues);
 }
 
 /** Later commands may need what it has made. */

@@ -62,12 +62,21 @@ export class Listing {
     this.#methods.push({ file: fileOf(path), name, digest, lines: ONCE_IN_A_JVM.test(name) ? [] : this.#lines });
   }
 
-  #addLine(number: number, [probes, digest, jumps, call = '']: readonly string[]): void {
+  #addLine(number: number, [probes, digest, jumps, call = '', lookUpCount]: readonly string[]): void {
     const probe = this.#probes;
     const branches = Array.from({ length: Number(probes) - 1 }, (_, nth) => probe + 1 + nth);
+    const lookUps = branches.splice(branches.length - Number(lookUpCount));
     const targets = jumps ? jumps.split(' ').map(Number) : [];
     this.#probes += Number(probes);
-    this.#lines.push({ number, digest: Number(digest), targets, probe, branches, ...(/^[^#]/.test(call) && { call }) });
+    this.#lines.push({
+      number,
+      digest: Number(digest),
+      targets,
+      probe,
+      branches,
+      ...(lookUps.length > 0 && { lookUps }),
+      ...(/^[^#]/.test(call) && { call }),
+    });
   }
 }
 

@@ -28,21 +28,31 @@ final class Orders {
             case "replay":
                 return ReplayChecks.obey(parts[1]);
             default:
-                return tell(parts[0], parts[1]);
+                return describe(parts[0], parts[1]);
+        }
+    }
+
+    /** The orders that ask about the frontend's code. */
+    private static String describe(String order, String argument) throws Exception {
+        switch (order) {
+            case "listing":
+                return Listing.text();
+            case "switches":
+                return Switches.text();
+            case "guards":
+                return Guards.text(argument.split("\n"));
+            case "thriftNames":
+                return ThriftNames.text(argument);
+            case "protobufNames":
+                return ProtobufNames.text(argument);
+            default:
+                return tell(order, argument);
         }
     }
 
     /** The orders that only read or record. */
     private static String tell(String order, String argument) throws Exception {
         switch (order) {
-            case "listing":
-                return Listing.text();
-            case "switches":
-                return Switches.text();
-            case "thriftNames":
-                return ThriftNames.text(argument);
-            case "protobufNames":
-                return ProtobufNames.text(argument);
             case "hits":
                 return Coverage.hits();
             case "trails":

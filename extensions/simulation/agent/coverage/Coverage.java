@@ -68,6 +68,20 @@ public final class Coverage {
         hit(left == right ? id : id + 1);
     }
 
+    /** At a look-up that returns or walks this value. */
+    public static void found(Object value, int id) {
+        if (!IS_HIT[id] && LookUps.isSomething(value)) {
+            note(id);
+        }
+    }
+
+    /** After a look-up that answers yes or no. */
+    public static void found(boolean isThere, int id) {
+        if (isThere) {
+            hit(id);
+        }
+    }
+
     /** Only the living leader counts. A static initialiser runs in whichever scenario comes first. */
     private static void note(int id) {
         if (Scheduler.isMyTurn() && Heap.classInInitialiser() == null && !Network.isCut() && !Isolation.isEntered()) {

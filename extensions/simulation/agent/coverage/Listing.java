@@ -91,7 +91,7 @@ final class Listing {
         }
     }
 
-    private static byte[] read(String type) throws IOException {
+    static byte[] read(String type) throws IOException {
         try (InputStream file = FILES.get(type).open()) {
             return file.readAllBytes();
         }
@@ -110,12 +110,12 @@ final class Listing {
             appendRow(text, "method", Digests.unnumbered(type + "." + method.name), digests.ofMethod());
             for (SourceLine line : digests.lines) {
                 appendRow(text, "line", line.number, line.probes(), digests.ofLine(line), digests.targetsOf(line),
-                        points.nameOf(Frames.nameOf(type, method.name), line));
+                        points.nameOf(Frames.nameOf(type, method.name), line), line.lookUps().size());
             }
         }
     }
 
-    private static void appendRow(StringBuilder text, String kind, Object... cells) {
+    static void appendRow(StringBuilder text, String kind, Object... cells) {
         text.append(kind);
         for (Object cell : cells) {
             text.append('\t').append(cell);

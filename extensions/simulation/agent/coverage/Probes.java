@@ -53,6 +53,20 @@ final class Probes implements Opcodes {
             code.insertBefore(jump, before(jump.getOpcode(), id));
             id += 2;
         }
+        for (AbstractInsnNode lookUp : line.lookUps()) {
+            insertAt(code, (MethodInsnNode) lookUp, id++);
+        }
+    }
+
+    /** Passes on a copy of what a look-up has returned, or of the container that it is about to walk. */
+    private static void insertAt(InsnList code, MethodInsnNode lookUp, int id) {
+        String ofObject = "(Ljava/lang/Object;I)V";
+        if (LookUps.walksItsReceiver(lookUp)) {
+            int[] receiver = lookUp.desc.startsWith("()") ? new int[] {DUP} : new int[] {DUP2, POP};
+            code.insertBefore(lookUp, call("found", ofObject, id, receiver));
+        } else {
+            code.insert(lookUp, call("found", lookUp.desc.endsWith(")Z") ? "(ZI)V" : ofObject, id, DUP));
+        }
     }
 
     /** Repeats the comparison of a jump on a copy of its operands. */

@@ -43,8 +43,14 @@ final class SourceLine {
         return jumps;
     }
 
-    /** One for the line, then one for each outcome of each conditional jump. */
+    List<AbstractInsnNode> lookUps() {
+        List<AbstractInsnNode> calls = new ArrayList<>(instructions);
+        calls.removeIf(node -> !LookUps.include(node));
+        return calls;
+    }
+
+    /** One for the line, then one for each outcome of each conditional jump, then one for each look-up. */
     int probes() {
-        return 1 + 2 * conditionalJumps().size();
+        return 1 + 2 * conditionalJumps().size() + lookUps().size();
     }
 }

@@ -10,7 +10,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Finds the booleans and numbers of the configuration that the {@link Subjects} read, and that a statement can set. */
 final class Switches {
-    private static final String CONFIG = Hooks.OWN + "common/Config";
+    static final String CONFIG = Hooks.OWN + "common/Config";
 
     private Switches() {}
 
@@ -30,18 +30,19 @@ final class Switches {
     private static void addRows(StringBuilder rows, String name, MethodNode code) throws ReflectiveOperationException {
         for (AbstractInsnNode each : code.instructions) {
             if (each.getOpcode() == Opcodes.GETSTATIC && ((FieldInsnNode) each).owner.equals(CONFIG)) {
-                Field item = itemNamed(((FieldInsnNode) each).name);
-                if (item != null && item.getType().isPrimitive() && isMutable(item)) {
+                Field item = settableItem(((FieldInsnNode) each).name);
+                if (item != null) {
                     rows.append(String.join("\t", item.getName(), item.get(null).toString(), name)).append('\n');
                 }
             }
         }
     }
 
-    /** Null if there is none: an incremental build may keep a deleted class that reads a deleted item. */
-    private static Field itemNamed(String name) throws ReflectiveOperationException {
+    /** Null unless it is a boolean or number that a statement can set. An incremental build may read a deleted item. */
+    static Field settableItem(String name) throws ReflectiveOperationException {
         try {
-            return Frontend.type(CONFIG.replace('/', '.')).getField(name);
+            Field item = Frontend.type(CONFIG.replace('/', '.')).getField(name);
+            return item.getType().isPrimitive() && isMutable(item) ? item : null;
         } catch (NoSuchFieldException deleted) {
             return null;
         }

@@ -3,13 +3,14 @@ import { inTurn, oneIn, oneOf, type Random, shuffled } from '../../../../engine/
 import { Stage } from '../../../../engine/scenarios/swarm/stage.ts';
 import { scenarioOn } from '../../../../engine/scenarios/swarm/swarm.ts';
 import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
-import { heal, settle } from '../../../../model/commands/script.ts';
-import type { Activity, TableAction } from '../../../../model/commands/unmodelled.ts';
+import { changeLeader, heal, settle } from '../../../../model/commands/script.ts';
+import { type Activity, activities as allActivities, type TableAction } from '../../../../model/commands/unmodelled.ts';
 import { plainCluster, plainDisk } from '../../../../model/plainCluster.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
+import { type Cues, oneByCues } from '../cues.ts';
 import { courses } from './activities.ts';
 import { Cast } from './cast.ts';
-import type { Event } from './events.ts';
+import { events as allEvents, type Event } from './events.ts';
 import { type Assignment, assignment, loads, repairs } from './goals.ts';
 
 /** The kinds of tables, in turn. */
@@ -52,6 +53,37 @@ export function overlapScenario(nth: number, options: WalkOptions, random: Rando
   const isPlainFirst = assigned.events.some(({ isFinal }) => isFinal) || oneIn(random, 2);
   const commands = [...first, ...(isPlainFirst ? rounds : rounds.toReversed()).flatMap((next) => [...next(), heal])];
   return scenarioOn(cast.stage, [...commands.slice(0, -1).slice(0, options.length - 1), settle], options);
+}
+
+/**
+ * A scenario in which the activities and events meet that these cues name. Two short rounds share one opening, and the ending shows
+ * what they have left in the data and in the journal.
+ */
+export function cuedOverlap(cues: Cues, options: WalkOptions, random: Random): Scenario {
+  const [first, second] = [cuedAssignment(cues, random), cuedAssignment(cues, random)];
+  const cast = new Cast(stageFor(first, random));
+  const layout = oneIn(random, 2) ? [] : oneByCues(random, cues, layouts, (actions) => actions.join(' '));
+  const rounds = [first, second].flatMap(({ activities, events }) => [...round(cast, activities, events), heal]);
+  const ending: Command[] = [
+    cast.stage.wait(12),
+    { do: 'query', table: cast.stage.table },
+    changeLeader,
+    cast.stage.wait(3),
+  ];
+  const commands = [...opening(cast, layout, []), ...rounds].slice(0, options.length - ending.length);
+  return scenarioOn(cast.stage, [...commands, ...ending], options);
+}
+
+/** Cues seldom name the damage that a condition guards against, so one of the events is drawn without them. */
+function cuedAssignment(cues: Cues, random: Random): Assignment {
+  const some = <T>(most: number, draw: () => T): T[] => [
+    ...new Set(Array.from({ length: 1 + random.below(most) }, draw)),
+  ];
+  const harmless = allEvents.filter(({ isFinal }) => isFinal !== true);
+  return {
+    activities: some(3, () => oneByCues(random, cues, allActivities, (name) => name)),
+    events: [...some(2, () => oneByCues(random, cues, allEvents, ({ name }) => name)), oneOf(random, harmless)],
+  };
 }
 
 /** Events can hide what the mere overlap of loads and work on replicas does. With two loads, one often ends before that work and one after. */
