@@ -17,7 +17,7 @@ inputs:
     description: Whether a change that breaks no promise (exit code 3) fails the step, `true` or `false`.
     default: 'true'
   fail-unchecked:
-    description: For `compare`, `true` fails the step (exit code 2) if none of the changed code has run.
+    description: For `compare`, `true` fails the step (exit code 2) if none of the changed code was tried.
   deviations:
     description: For `certify`, a file of known deviations, or the name of a shipped list.
   baseline:

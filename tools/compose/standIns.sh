@@ -116,10 +116,10 @@ postgres() {
   begin postgres
   # Debian keeps the server off the PATH.
   bin=$(dirname "$(realpath "$(PATH=/usr/lib/postgresql/15/bin:$PATH type -P postgres)")")
-  add "$bin"/{postgres,initdb,pg_basebackup,pg_dump,psql} bash date gunzip gzip mv sync
+  add "$bin"/{postgres,initdb,pg_basebackup,pg_dump,pg_receivewal,psql} bash date gunzip gzip mv sync
   # These programs find their other files by their own path.
   mkdir -p "$root$bin" "$root"/{var/run/postgresql,var/lib/postgresql/data}
-  for name in postgres initdb pg_basebackup pg_dump psql; do mv "$root/usr/bin/$name" "$root$bin" && ln -s "$bin/$name" "$root/usr/bin"; done
+  for name in postgres initdb pg_basebackup pg_dump pg_receivewal psql; do mv "$root/usr/bin/$name" "$root$bin" && ln -s "$bin/$name" "$root/usr/bin"; done
   cp -r --parents "$(dirname "$bin")"/lib/*.so /usr/share/postgresql /usr/share/zoneinfo "$root"
   chown -R 999:999 "$root"/var/{run,lib}/postgresql
   entrypoint <<'END'

@@ -24,7 +24,7 @@ export interface ComparisonSettings extends Omit<ComparisonOptions, 'base' | 'ta
   readonly accept?: string;
   /** The folder for the report; none is written when absent. */
   readonly out?: string;
-  /** Adds a test that fails if none of the changed code of two frontends has run. */
+  /** Adds a test that fails if none of the changed code of two frontends was tried. */
   readonly failUnchecked?: boolean;
   readonly timeoutMs?: number;
 }
