@@ -5,7 +5,7 @@ import { kitCommand } from '../namedTarget.ts';
 import { capitalized } from '../text.ts';
 import { gapsIn } from './figures.ts';
 import { harmOf } from './headline.ts';
-import { incidentsIn, writesLostIn } from './incidents.ts';
+import { hasStallTimedOnce, incidentsIn, writesLostIn } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
@@ -68,6 +68,9 @@ export function gapLines(report: CaseReport): readonly string[] {
   const open = verdict === 'violates' ? properties.filter(isOpen).map(({ id }) => id) : [];
   const notTried = bailed ? ['all that comes after the first violation (see --bail)'] : gapsIn(record, record.result);
   const paragraphs = {
+    'timed once': hasStallTimedOnce(record)
+      ? 'stalls of seconds, which another run can exceed if the store draws its timeouts or renews a lease'
+      : '',
     'no verdict on': open.join(', '),
     'not seen': verdict === 'conforms' ? unproven.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
     'not tried': byReason(notTried).join('; '),

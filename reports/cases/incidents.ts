@@ -19,6 +19,9 @@ export interface FoldedRow {
 /** The head of the column that counts the lost writes of a store. */
 export const WRITES_LOST = 'acknowledged writes lost';
 
+/** The head of the column that says for how long a store took no write. */
+export const WRITES_STALLED = 'writes stalled';
+
 const FIRST_HEAD = 'what happened';
 
 /** Times fold into one row only if the same two of these lie around them, so that a hiccup is not shown as an outage. */
@@ -72,6 +75,16 @@ function isHarmless({ costs }: Incident): boolean {
   const times = costs.flatMap(({ ms }) => ms ?? []);
   const costsOnlyTime = costs.every(({ harm, ms, writes }) => harm <= 0 || (ms !== undefined && !writes?.atLeast));
   return costsOnlyTime && (times.length === 0 || times.at(-1)?.atMost !== undefined);
+}
+
+/**
+ * Whether a long stall in the table rests on a single fault. Such a stall is the work of a timeout, which may be drawn at random, or may
+ * count from the last renewal of a lease. One fault meets only one point of that timer.
+ */
+export function hasStallTimedOnce(record: Searched): boolean {
+  return incidentsIn(record).some(
+    (row) => row.times === 1 && (costIn(row, WRITES_STALLED)?.ms?.atMost ?? 0) >= Math.min(...ORDERS_MS),
+  );
 }
 
 /** Two cells have the same result if they differ only in their figures, and those are of one order. */

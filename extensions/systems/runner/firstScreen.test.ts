@@ -1,7 +1,7 @@
 /** The first screen of a report, in a terminal and on the page. */
 import { expect, test } from 'vitest';
 import type { Cost, Incident } from '../../../engine/search/index.ts';
-import { foldedRows, WRITES_LOST } from '../../../reports/cases/incidents.ts';
+import { foldedRows, WRITES_LOST, WRITES_STALLED } from '../../../reports/cases/incidents.ts';
 import { casePage } from '../../../reports/cases/page.ts';
 import { type CaseRecord, caseRecord } from '../../../reports/cases/record.ts';
 import { caseReport } from '../../../reports/cases/report.ts';
@@ -73,6 +73,22 @@ test('only rows with the same harmless result fold, and show their worst case', 
     'f | none | 50 ms',
     'g | none | 50 ms',
   ]);
+});
+
+test('a stall of seconds that only one fault has shown is said to be timed once', () => {
+  const saysSo = (ms: number, times: number): boolean => {
+    const stall = {
+      column: WRITES_STALLED,
+      text: `up to ${ms} ms`,
+      harm: ms,
+      ms: { atLeast: ms, atMost: ms },
+      evidence,
+    };
+    return screenOf(withRows(lossy, [{ happened: 'the leader crashed', times, costs: [stall] }])).includes(
+      'Timed once',
+    );
+  };
+  expect([saysSo(28_000, 1), saysSo(28_000, 3), saysSo(300, 1)]).toEqual([true, false, false]);
 });
 
 test('the count of lost writes is that of the table', () => {

@@ -2,6 +2,7 @@
 
 import type { Cost } from '../../../../../engine/search/index.ts';
 import { amount, figure } from '../../../../../reports/cases/figures.ts';
+import { WRITES_LOST, WRITES_STALLED } from '../../../../../reports/cases/incidents.ts';
 import { durations } from '../../../../host/durations.ts';
 import type { CostProof } from '../../../history/checker.ts';
 import { seconds } from '../../../history/run.ts';
@@ -23,8 +24,8 @@ export interface Row {
 
 /** The heads of the columns. */
 export const columns = {
-  lost: 'acknowledged writes lost',
-  stalled: 'writes stalled',
+  lost: WRITES_LOST,
+  stalled: WRITES_STALLED,
   back: 'back to normal',
 } as const;
 

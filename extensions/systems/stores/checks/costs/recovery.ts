@@ -102,6 +102,7 @@ export class Recovery {
       return timeCell(cell(`not within ${seconds(ms)}`, UNBOUNDED + ms, ...lines), ms);
     if (ending === 'cut short') {
       const amissMs = Math.max(0, this.#amissMs - ended.atMs);
+      if (amissMs === 0) return cell('unknown', harms.unknown, ...lines);
       return timeCell(cell(`at least ${seconds(amissMs)}`, amissMs, ...lines), amissMs);
     }
     if (behind.length > 0)
