@@ -27,6 +27,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A program in the frontend's package for the tests of the agent. Each second it asks a backend what to do. */
@@ -197,7 +198,11 @@ public final class Toy {
             List<Colour> shuffled = new ArrayList<>(List.of(Colour.values()));
             Collections.shuffle(shuffled);
             Set<Object> hashed = new HashSet<>(List.of(new Toy(), new Toy(), Colour.RED.hashCode()));
-            return List.of(shuffled, hashed, new Random().nextLong(), Math.random(), UUID.randomUUID(),
+            Supplier<Random> referred = ThreadLocalRandom::current;
+            Supplier<Double> fraction = Math::random;
+            Supplier<UUID> id = UUID::randomUUID;
+            return List.of(referred.get().nextLong(), fraction.get(), id.get(),
+                    shuffled, hashed, new Random().nextLong(), Math.random(), UUID.randomUUID(),
                     ThreadLocalRandom.current().nextLong(), System.nanoTime());
         }
 

@@ -16,6 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Dice extends Random {
     private static final long serialVersionUID = 1;
     private static final long THREAD_SEED = Scheduler.UNSAFE.objectFieldOffset(Thread.class, "threadLocalRandomSeed");
+    /** The site of all draws through a method reference. */
+    private static final String REFERENCE = "reference";
     private static final Map<String, Source> SOURCES = new HashMap<>();
 
     private static final class Source {
@@ -71,9 +73,24 @@ public final class Dice extends Random {
         Collections.shuffle(list, new Dice(site));
     }
 
+    /** For Collections::shuffle. */
+    public static void shuffle(List<?> list) {
+        shuffle(list, REFERENCE);
+    }
+
+    /** For Math::random. */
+    public static double random() {
+        return random(REFERENCE);
+    }
+
     /** For Math.random. */
     public static double random(String site) {
         return new Dice(site).nextDouble();
+    }
+
+    /** For UUID::randomUUID. */
+    public static UUID uuid() {
+        return uuid(REFERENCE);
     }
 
     /** For UUID.randomUUID. */
@@ -84,6 +101,11 @@ public final class Dice extends Random {
     /** For the generator of query ids in 3.4 and 3.5, which has a random part and never goes back in time. */
     public static UUID uuid(Object generator, String site) {
         return uuid(site);
+    }
+
+    /** For ThreadLocalRandom::current, by which the star manager chooses among equal nodes. */
+    public static ThreadLocalRandom current() {
+        return current(REFERENCE);
     }
 
     /** For ThreadLocalRandom.current. */

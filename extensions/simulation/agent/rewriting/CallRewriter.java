@@ -189,7 +189,7 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
         return allocated.equals("java/util/Random") ? "tabletproof/Dice" : null;
     }
 
-    /** A clock may also be read through a method reference. */
+    /** A clock or a random number may also be read through a method reference. */
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         for (int i = 0; i < arguments.length; i++) {
@@ -202,7 +202,9 @@ final class CallRewriter extends MethodVisitor implements Opcodes {
 
     private Handle substituted(Handle method) {
         Substitute substitute = substitutes.get(method.getOwner() + "." + method.getName() + method.getDesc());
-        if (substitute == null || substitute.takesSite || method.getTag() != H_INVOKESTATIC) {
+        // A reference cannot pass the name of its class, and only Dice has methods that do without it.
+        if (substitute == null || method.getTag() != H_INVOKESTATIC
+                || (substitute.takesSite && !substitute.owner.endsWith("/Dice"))) {
             return method;
         }
         return new Handle(H_INVOKESTATIC, substitute.owner, substitute.name, method.getDesc(), false);
