@@ -16,6 +16,7 @@ export * from './contract/capabilities.ts';
 export * from './contract/changedCode.ts';
 export * from './contract/coverage.ts';
 export * from './contract/details.ts';
+export * from './contract/disagreement.ts';
 export * from './contract/errors.ts';
 export * from './contract/guards.ts';
 export * from './contract/handover.ts';

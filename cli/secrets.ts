@@ -9,6 +9,7 @@ import type {
   TraceStep,
   Witness,
 } from '../engine/index.ts';
+import type { Interruption } from '../engine/search/index.ts';
 import type { Outcome } from '../model/scenario.ts';
 import type { Redact } from '../reports/text.ts';
 
@@ -29,7 +30,7 @@ export function withoutSecrets(result: CampaignResult, redact: Redact): Campaign
     properties: result.properties.map((property) => propertyWithout(property, redact)),
     ...(setAside === undefined ? {} : { setAside: setAside.map((each) => counterexampleWithout(each, redact)) }),
     counterexamples: result.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
-    ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
+    ...(interrupted === undefined ? {} : { interrupted: interruptionWithout(interrupted, redact) }),
   };
 }
 
@@ -46,7 +47,25 @@ export function tallyWithoutSecrets(tally: Tally, redact: Redact): Tally {
     })),
     ...(tally.old && { old: tally.old.map((counterexample) => counterexampleWithout(counterexample, redact)) }),
     counterexamples: tally.counterexamples.map((counterexample) => counterexampleWithout(counterexample, redact)),
-    ...(interrupted === undefined ? {} : { interrupted: { ...interrupted, message: redact(interrupted.message) } }),
+    ...(interrupted === undefined ? {} : { interrupted: interruptionWithout(interrupted, redact) }),
+  };
+}
+
+function interruptionWithout({ fault, message, disagreement }: Interruption, redact: Redact): Interruption {
+  const told = { fault, message: redact(message) };
+  if (disagreement === undefined) return told;
+  const { target, answers } = disagreement;
+  return {
+    ...told,
+    disagreement: {
+      ...disagreement,
+      ...(target !== undefined && { target: redact(target) }),
+      answers: answers.map(({ about, first, second }) => ({
+        about: redact(about),
+        first: redact(first),
+        second: redact(second),
+      })),
+    },
   };
 }
 

@@ -4,6 +4,7 @@ import { jsonText } from '../fixtures/write.ts';
 import { changesFileName } from './cases/changes.ts';
 import { historyPath, statesFolder } from './cases/histories.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
+import { disagreementFiles, disagreementPath } from './disagreements.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
 import { logNames, noteEarlierLogs, ownLogs } from './logs.ts';
@@ -18,6 +19,7 @@ export const recordingName = 'recording.jsonl.gz';
 const ownFiles = [
   historyPath,
   changesFileName,
+  disagreementPath,
   /^(report\.(json|md|html|sarif)|shard\.json|junit\.xml|summary\.md|badge\.svg|recording\.jsonl\.gz)$/,
   /^unconfirmed\/[A-Za-z0-9-]+\.json$/,
   /^(counterexamples|earlier)\/[A-Za-z0-9-]+\/((fixture|law|worst|default-timings|target|outcomes|package|trace\.itf)\.json|(trace|bug-report)\.md|lost\.txt|history\.jsonl(\.gz)?|transcript\.sql|regression\.(test\.ts|txt))$/,
@@ -39,6 +41,7 @@ function summaryFiles(findings: Findings, earlier: number): FolderContent {
   return new Map([
     ['report.json', jsonText(reportOf(result, complete))],
     ['report.md', reportMarkdown(findings, earlier)],
+    ...disagreementFiles([result.interrupted?.disagreement ?? []].flat()),
     ...unconfirmedIn(result).map((each) => [unconfirmedPath(each), jsonText(caseOf(each, result))] as const),
   ]);
 }

@@ -9,6 +9,7 @@ import {
 import { grouped } from '../model/util/lists.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
+import { disagreementFolder } from './disagreements.ts';
 import type { Findings } from './findings.ts';
 import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
@@ -123,6 +124,9 @@ export function warningsOf(
     ...(interrupted === undefined
       ? []
       : [`${result.baseline ? 'a build' : 'the target'} broke off: ${interrupted.message}`]),
+    ...(interrupted?.disagreement === undefined
+      ? []
+      : [`the report keeps that scenario with both answers in ${disagreementFolder(0)}`]),
     ...(lacking === 0
       ? []
       : [

@@ -3,6 +3,8 @@ import {
   type Code,
   type ConfigInterval,
   type ConfigSwitch,
+  type Disagreement,
+  DisagreementError,
   type Method,
   type Surroundings,
   TargetError,
@@ -43,7 +45,11 @@ type Description = Pick<AsyncAdapter, 'target' | 'profile' | 'capabilities' | 't
 /** An error would lose its class on the way back. */
 export type Reply<T> =
   | { readonly value: T }
-  | { readonly fault: TargetError['fault'] | 'unreliable' | 'usage'; readonly message: string };
+  | {
+      readonly fault: TargetError['fault'] | 'unreliable' | 'usage';
+      readonly message: string;
+      readonly disagreement?: Disagreement;
+    };
 
 let opened: Promise<OpenTarget> | undefined;
 
@@ -105,6 +111,7 @@ async function replyOf<T>(work: (target: OpenTarget) => Promise<T>): Promise<Rep
     if (error instanceof UsageError) return { fault: 'usage', message: error.message };
     if (!(error instanceof TargetError)) throw error;
     const fault = error instanceof UnreliableError ? 'unreliable' : error.fault;
-    return { fault, message: target?.redact(error.message) ?? error.message };
+    const evidence = error instanceof DisagreementError && { disagreement: error.disagreement };
+    return { fault, ...evidence, message: target?.redact(error.message) ?? error.message };
   }
 }

@@ -1,10 +1,12 @@
-import { TargetError } from '../../adapters/adapter.ts';
+import { type Disagreement, DisagreementError, TargetError } from '../../adapters/adapter.ts';
 import { type EndMs, isOver, never } from './pacing/timeLimit.ts';
 
 /** Why a target could not be tested any further. */
 export interface Interruption {
   readonly fault: string;
   readonly message: string;
+  /** Present if the target has differed from itself. */
+  readonly disagreement?: Disagreement;
 }
 
 /** Why a search has ended early. It is part of the results, since such a search certifies nothing. */
@@ -175,6 +177,8 @@ export async function interruption(work: () => Promise<unknown>): Promise<Interr
     await work();
     return undefined;
   } catch (error) {
+    if (error instanceof DisagreementError)
+      return { fault: error.fault, message: error.message, disagreement: error.disagreement };
     if (error instanceof TargetError) return { fault: error.fault, message: error.message };
     throw error;
   }

@@ -4,6 +4,7 @@ import type { RowKind } from '../../properties/rowKinds.ts';
 import type { Counterexample, LastingHarm, ScenarioFinding } from '../running/findings.ts';
 import type { OverlapCoverage } from '../running/overlaps.ts';
 import type { Subject } from '../scenarios/scripts/goals/situation.ts';
+import type { Interruption } from '../search/budget.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { GoalResult } from './goals.ts';
@@ -28,7 +29,7 @@ export interface CampaignResult {
   /** The fixed list that the scenarios came from, with its whole length. */
   readonly list?: { readonly version: number; readonly runs: number };
   /** Why the campaign ended before its time, when the target broke the conversation. */
-  readonly interrupted?: { readonly fault: string; readonly message: string };
+  readonly interrupted?: Interruption;
   /** What became of the goals of the fixed scenarios; absent for stored work that had none. */
   readonly goals?: readonly GoalResult[];
   /** What became of the plan of core promises; only a running cluster has one. */
@@ -148,7 +149,7 @@ export interface Tally {
   /** Only of a finished shard: the failures that its baseline has too. */
   readonly old?: readonly Counterexample[];
   readonly counterexamples: readonly Counterexample[];
-  readonly interrupted?: { readonly fault: string; readonly message: string };
+  readonly interrupted?: Interruption;
   /** Only of a target that is steered. */
   readonly reach?: Reach;
   /** Only of a target that measures it. */

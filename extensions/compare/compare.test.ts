@@ -1,14 +1,21 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Capability, SyncAdapter } from '../../adapters/adapter.ts';
+import { type Capability, DisagreementError, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { overriding } from '../../adapters/testing/doubles.ts';
 import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { testScenario } from '../../engine/testing/index.ts';
+import { readFixture } from '../../fixtures/read.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Outcome } from '../../model/scenario.ts';
 import { recordBase } from './bases.ts';
 import { compareBuilds } from './compare.ts';
 import { acceptanceOf, type ComparisonOptions, type ComparisonResult } from './index.ts';
+import { writeComparison } from './reports/folder.ts';
+import { scopeLines } from './reports/words.ts';
 
 const profile = profiles['documented-3.4'];
 const search = { suites: ['replication'], runs: 12, length: 30 } as const;
@@ -139,6 +146,53 @@ describe('harmless differences', () => {
   });
 });
 
+describe('a scenario in which a build differs from itself', () => {
+  /** Its very first answer is one that it never gives again. */
+  function flaky(adapter: SyncAdapter): SyncAdapter {
+    let answers = 0;
+    return answering(adapter, (outcome) => (answers++ === 0 ? { kind: 'refused', message: 'only once' } : outcome));
+  }
+
+  test('is kept with both answers, and the others are compared', { tags: 'long' }, async () => {
+    const result = await compare(flaky(reference));
+    const folder = join(tempFolder(), 'report');
+    // The second report must be able to replace the first.
+    for (const _ of [1, 2]) writeComparison(folder, result);
+    const { scenario } = readFixture(join(folder, 'unrepeatable/1/fixture.json'));
+
+    expect(result).toMatchObject({ verdict: 'unchanged', changes: [], runs: search.runs });
+    expect(scopeLines(result)).toContainEqual(expect.stringMatching(/left out.*after step 1 .*unrepeatable\/1/));
+    expect(JSON.parse(readFileSync(join(folder, 'unrepeatable/1/answers.json'), 'utf8'))).toMatchObject({
+      step: 1,
+      command: scenario.commands[0],
+      answers: [{ first: expect.stringContaining('only once'), second: expect.stringContaining('Outcome: done') }],
+    });
+  });
+
+  test('hides no change in another', { tags: 'long' }, async () => {
+    expect(await compare(flaky(variant('eight-slots')))).toMatchObject({ verdict: 'changed', unrepeatable: [{}] });
+  });
+
+  test('leaves no verdict if it was the only one', async () => {
+    expect(await compare(flaky(reference), { runs: 1 })).toMatchObject({ verdict: 'unknown', unrepeatable: [{}] });
+  });
+
+  test('does not cost the next scenario, if the adapter finds it when that begins', { tags: 'long' }, async () => {
+    const disagreement = { scenario: testScenario([]), step: 0, answers: [] };
+    let opened = 0;
+    const open: SyncAdapter['open'] = (...given) => {
+      if (opened++ === 1) throw new DisagreementError('two runs differ', disagreement);
+      return reference.open(...given);
+    };
+
+    expect(await compare({ ...reference, open })).toMatchObject({
+      verdict: 'unchanged',
+      runs: search.runs,
+      unrepeatable: [{ ...disagreement, target: reference.target }],
+    });
+  });
+});
+
 describe('no verdict', () => {
   test('for a target that differs from itself, even if only in free choices', { tags: 'long' }, async () => {
     let opened = 0;
@@ -148,6 +202,7 @@ describe('no verdict', () => {
       changes: [],
       reason: expect.stringContaining('differs from itself'),
     });
+    expect(result.unrepeatable).toHaveLength(3);
   });
 
   test('for a target that has lost a command', async () => {

@@ -1,4 +1,4 @@
-import type { Adapter, Code, Guard, Stack } from '../../adapters/adapter.ts';
+import type { Adapter, Code, Disagreement, Guard, Stack } from '../../adapters/adapter.ts';
 import type { StepFailure, StepIncident } from '../../engine/running/checker/incidents.ts';
 import type { Counterexample } from '../../engine/running/findings.ts';
 import type { Alias, Row, Subject } from '../../engine/running/timeline/types.ts';
@@ -346,6 +346,8 @@ export interface ComparisonResult extends Both<string> {
   readonly cycles?: readonly StepFailure[];
   /** Each is also named in a remark. */
   readonly setAside?: readonly SetAside[];
+  /** The scenarios in which a build has differed from itself, and which were left out. */
+  readonly unrepeatable?: readonly Disagreement[];
   /** What else a reader must know, one sentence each. */
   readonly remarks: readonly string[];
 }

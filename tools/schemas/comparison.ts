@@ -48,6 +48,7 @@ import {
   words,
 } from '../../model/util/schema.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
+import { disagreement } from './disagreement.ts';
 import { schemaFile } from './file.ts';
 import { incident, incidentDetails, type Stored, stacks } from './incidents.ts';
 import { scenario } from './words.ts';
@@ -256,6 +257,10 @@ const comparison = closed<ComparisonDocument>({
   setAside: optional(
     'Incidents that only the target has shown in the search, and that are no findings.',
     listOf(closed<SetAside>({ incident: broken, scenario, reason: words })),
+  ),
+  unrepeatable: optional(
+    'Scenarios in which a build has differed from itself, and which were left out.',
+    listOf(disagreement),
   ),
   remarks: listOf(words),
 });

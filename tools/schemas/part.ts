@@ -45,6 +45,7 @@ import {
 import type { Subject } from '../../properties/questions/index.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
+import { disagreement } from './disagreement.ts';
 import { schemaFile } from './file.ts';
 import { goals } from './goals.ts';
 import { incidentDetails } from './incidents.ts';
@@ -197,7 +198,7 @@ const tally = named(
     overlaps: optional(texts),
     unshown: optional(listOf(oneOf(rowKinds))),
     unjudged: optional(mapOf(natural)),
-    interrupted: optional(open({ fault: words, message: words })),
+    interrupted: optional(open({ fault: words, message: words, disagreement: optional(disagreement) })),
     reach: optional(open({ known: natural, missed: texts })),
     coverage: optional(
       open({

@@ -1,4 +1,4 @@
-import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { DisagreementError, TargetError } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import type { Failure } from '../../../engine/running/checker/judge.ts';
 import type { ScenarioFinding } from '../../../engine/running/findings.ts';
@@ -45,7 +45,7 @@ export class Examination {
     this.#failure = failure;
   }
 
-  /** @throws UnreliableError if the target does not fail again in the same scenario */
+  /** @throws DisagreementError if the target does not fail again in the same scenario */
   async of(scenario: Scenario): Promise<Examined> {
     const met = await this.#repeated(scenario);
     const { base } = this.#pair;
@@ -67,8 +67,10 @@ export class Examination {
     const again = (await this.#failing(cutAfter(scenario, this.#failure.index))) ?? (await this.#failing(scenario));
     if (again !== undefined) return again;
     const { target } = this.#pair.target.adapter;
-    throw new UnreliableError(
+    const answers = [{ about: findingKey(this.#failure), first: this.#failure.message, second: 'no such failure' }];
+    throw new DisagreementError(
       `${target} differs from itself: only one of two runs of a scenario shows '${findingKey(this.#failure)}'`,
+      { target, scenario, step: this.#failure.index + 1, answers },
     );
   }
 

@@ -1,4 +1,4 @@
-import { TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { DisagreementError, TargetError, UnreliableError } from '../../../adapters/adapter.ts';
 import { UsageError } from '../../../cli/errors.ts';
 import type { OpenTarget } from '../../../cli/targets/target.ts';
 import type { BuildOrder, Reply } from '../../../cli/threads/buildOrders.ts';
@@ -74,5 +74,6 @@ async function refuse(): Promise<never> {
 function valueIn<T>(reply: Reply<T>): T {
   if ('value' in reply) return reply.value;
   if (reply.fault === 'usage') throw new UsageError(reply.message);
+  if (reply.disagreement !== undefined) throw new DisagreementError(reply.message, reply.disagreement);
   throw reply.fault === 'unreliable' ? new UnreliableError(reply.message) : new TargetError(reply.fault, reply.message);
 }

@@ -37,7 +37,7 @@ export interface Accusation {
 
 /** Decides whether a difference is a change. It can find out more where the base runs than where it was recorded. */
 export interface Examiner {
-  /** @throws UnreliableError if a build does not repeat the start of a run */
+  /** @throws DisagreementError if a build does not repeat the start of a run */
   expectRepeatable(run: Run, start: Scenario): Promise<void>;
   /** The first moment of a divergence. */
   narrowed(found: Divergence): Promise<Divergence>;

@@ -1,3 +1,4 @@
+import { DisagreementError } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { consequencesFor, rankOf } from '../recovery/consequences.ts';
@@ -59,8 +60,23 @@ export class Findings {
   /**
    * Looks into all that differs in a run.
    * @param goesOn asked whenever there may be a new symptom
+   * @throws DisagreementError if a build differs from itself. Only an incident, which has come again by then, stays of such a run.
    */
   async add(run: Run, goesOn = (): boolean => true): Promise<void> {
+    const [symptoms, accusations] = [this.#symptoms.length, this.#accusations.length];
+    try {
+      await this.#examine(run, goesOn);
+    } catch (error) {
+      if (error instanceof DisagreementError) {
+        this.#symptoms.splice(symptoms);
+        this.#accusations.splice(accusations);
+        this.parted.delete(run);
+      }
+      throw error;
+    }
+  }
+
+  async #examine(run: Run, goesOn: () => boolean): Promise<void> {
     const first = divergenceOf(run.scenario, run);
     this.#count(run, first);
     await this.incidents.add(run);

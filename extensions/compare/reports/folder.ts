@@ -4,6 +4,7 @@ import { expectReplaceable, replaceFolder } from '../../../fixtures/files.ts';
 import { jsonText } from '../../../fixtures/write.ts';
 import { allProperties as properties } from '../../../properties/catalog.ts';
 import { caseOf } from '../../../reports/counterexample.ts';
+import { disagreementFiles, disagreementPath } from '../../../reports/disagreements.ts';
 import { junitXml } from '../../../reports/formats/junit.ts';
 import { namedByAdapter, targetFile } from '../../../reports/namedTarget.ts';
 import { slug } from '../../../reports/report.ts';
@@ -17,6 +18,7 @@ import { comparisonView } from './view.ts';
 export const defaultComparisonFolder = 'tabletproof-comparison';
 
 function mayReplace(path: string): boolean {
+  if (disagreementPath.test(path)) return true;
   return /^(comparison\.(json|md|html|sarif)|summary\.md|badge\.svg|junit\.xml|accept\.yaml|logs\/(base|target)(-snapshots)?\/(frontend|backends)\.log|changes\/[\d.]+\/(fixture|law|target|trace\.itf)\.json)$/.test(
     path,
   );
@@ -51,6 +53,7 @@ export function writeComparison(
       acceptedText([...result.accepted, ...all.filter(({ symptom }) => symptom.breaks.length === 0).map(proposal)]),
     ],
     ...all.flatMap((described) => replayFiles(described, result)),
+    ...disagreementFiles(result.unrepeatable ?? []),
     ...more,
   ]);
   replaceFolder(folder, files, {

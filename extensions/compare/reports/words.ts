@@ -1,4 +1,5 @@
 import { counted } from '../../../reports/text.ts';
+import { unrepeatableLines } from '../examining/unrepeatable.ts';
 import { type ComparisonResult, isUnchecked } from '../index.ts';
 import { codeLines, codeShare, untriedLines } from './code.ts';
 
@@ -54,6 +55,7 @@ export function scopeLines(result: ComparisonResult): string[] {
     accepted.length > 0 && `accepted: ${[...new Set(accepted.map(({ kind }) => kind))].join('; ')}`,
     result.verdict === 'violates' && reason !== undefined && `the search ended early: ${reason}`,
     ...(result.code === undefined ? [] : codeLines(result.code)),
+    ...unrepeatableLines(result.unrepeatable),
     ...result.remarks,
   ].filter((line) => line !== false);
 }

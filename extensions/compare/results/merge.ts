@@ -10,6 +10,7 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
   );
   const [reason, cycles] = [one.reason ?? other.reason, [...(one.cycles ?? []), ...(other.cycles ?? [])]];
   const setAside = [...(one.setAside ?? []), ...(other.setAside ?? [])];
+  const unrepeatable = [...(one.unrepeatable ?? []), ...(other.unrepeatable ?? [])];
   return {
     ...one,
     verdict: verdictOf(changes, reason),
@@ -29,6 +30,7 @@ export function mergedResults(one: ComparisonResult, other: ComparisonResult): C
     ...(one.code && other.code && { code: mergedCode(one.code, other.code) }),
     ...(cycles.length > 0 && { cycles }),
     ...(setAside.length > 0 && { setAside }),
+    ...(unrepeatable.length > 0 && { unrepeatable }),
     remarks: [...new Set([...one.remarks, ...other.remarks])],
   };
 }

@@ -1,10 +1,11 @@
-import { TargetError } from '../../../adapters/adapter.ts';
+import { DisagreementError, TargetError } from '../../../adapters/adapter.ts';
 import { Budget, type Oracle } from '../../../engine/search/index.ts';
 import { endAfter, isOver, partOf } from '../../../engine/search/pacing/timeLimit.ts';
 import { type Sides, sidesOf } from '../bases.ts';
 import { changesOf } from '../examining/causes.ts';
 import type { Run } from '../examining/examiner.ts';
 import { Findings } from '../examining/findings.ts';
+import { Unrepeatable } from '../examining/unrepeatable.ts';
 import { holdingOf, isAboutUpgrade, isAccepted } from '../results/acceptances.ts';
 import { type ChangeCoverage, changeCoverageOf } from '../scenarios/changeCoverage.ts';
 import { brokenLaws, lawSymptoms } from '../scenarios/laws.ts';
@@ -37,6 +38,7 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
   readonly examiningMs: number;
   readonly workloads = { due: 0, done: 0 };
   readonly upgrades = { due: 0, done: 0 };
+  readonly unrepeatable = new Unrepeatable();
   /** How many generated scenarios both builds have run. */
   scenarios = 0;
   findings: Findings;
@@ -67,6 +69,8 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
       isHurried: () => isOver(this.budget.shrinkEndMs),
     });
     this.findings = new Findings(this.sides.examiner, []);
+    for (const build of [this.sides.target, this.sides.base ?? []].flat())
+      build.onDisagreement = (error) => this.#leaveOut(error);
   }
 
   /** How many fixtures both builds have run. */
@@ -117,19 +121,24 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
     this.#announce();
   }
 
-  /** Does work that runs the builds many times. Undefined if the budget ends it between two runs. */
+  /** Does work that runs the builds many times. Undefined if the budget ends it between two runs, or a build differs from itself. */
   async inTime<T>(work: () => Promise<T>): Promise<T | undefined> {
     const builds = [this.sides.target, this.sides.base ?? []].flat();
     for (const build of builds) build.beforeRun = () => this.#expectTime();
     try {
       return await work();
     } catch (error) {
-      if (!(error instanceof OutOfTime)) throw error;
-      this.wasBrokenOff = true;
+      if (error instanceof DisagreementError) this.#leaveOut(error);
+      else if (error instanceof OutOfTime) this.wasBrokenOff = true;
+      else throw error;
       return undefined;
     } finally {
       for (const build of builds) build.beforeRun = undefined;
     }
+  }
+
+  #leaveOut(error: DisagreementError): void {
+    this.unrepeatable.keep(error, this.scenarios + this.replayed);
   }
 
   async #examine(run: Run): Promise<void> {

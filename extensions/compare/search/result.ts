@@ -1,10 +1,10 @@
-import { type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { DisagreementError, type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
 import { counted } from '../../../reports/text.ts';
 import { verdictOf, withoutRealTime } from '../results/verdict.ts';
 import type { ComparisonResult } from '../types.ts';
 import type { Comparison } from './comparison.ts';
 
-/** @param error what has ended the search. Nothing counts that was found on a build which differs from itself. */
+/** @param error what has ended the search. Nothing counts that was found on a build which differs from itself too often. */
 export function resultOf(comparison: Comparison, error?: TargetError): ComparisonResult {
   const { options, sides, findings, coverage, holding, scenarios, replayed, wasBrokenOff } = comparison;
   const { base, target, accepted = [] } = options;
@@ -13,6 +13,10 @@ export function resultOf(comparison: Comparison, error?: TargetError): Compariso
   const changes = error instanceof UnreliableError ? [] : (comparison.confirmed ?? comparison.changes);
   const { incomparable = 0, remarks: ofKit = [] } = sides.otherKit ?? {};
   const reason = (error && withoutRealTime(error.message)) ?? whyIdle(comparison);
+  const unrepeatable = [
+    ...comparison.unrepeatable.all,
+    ...(error instanceof DisagreementError ? [error.disagreement] : []),
+  ];
   const lapsed = options.upgrade === true ? [] : accepted.filter((each) => !holding.includes(each));
   return {
     verdict: verdictOf(changes, reason),
@@ -29,6 +33,7 @@ export function resultOf(comparison: Comparison, error?: TargetError): Compariso
     }),
     ...(cycles.length > 0 && { cycles }),
     ...(setAside.length > 0 && { setAside }),
+    ...(unrepeatable.length > 0 && { unrepeatable }),
     remarks: [
       ...sides.remarks,
       ...shortfalls(comparison),
@@ -46,10 +51,10 @@ export function resultOf(comparison: Comparison, error?: TargetError): Compariso
   };
 }
 
-function whyIdle({ options, sides, findings }: Comparison): string | undefined {
+function whyIdle({ options, sides, findings, unrepeatable, scenarios, replayed }: Comparison): string | undefined {
   const { incomparable = 0, isInDoubt = false } = sides.otherKit ?? {};
   if (options.upgrade === true) return sides.upgrades?.counts.readings ? undefined : 'no upgrade could be tried';
-  if (findings.counts.commands > 0 && !isInDoubt) return undefined;
+  if (findings.counts.commands > 0 && !isInDoubt) return unrepeatable.doubtAfter(scenarios + replayed);
   return incomparable > 0
     ? 'the kit has changed too much since the base was recorded: record it again'
     : 'no command was run';

@@ -1,11 +1,17 @@
-import { type Adapter, type ChangedMethod, type Hits, TargetError } from '../../../adapters/adapter.ts';
+import {
+  type Adapter,
+  type ChangedMethod,
+  DisagreementError,
+  type Hits,
+  TargetError,
+} from '../../../adapters/adapter.ts';
 import type { Survey } from '../../../engine/running/coverage.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { incidentProperties } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import type { Schedule } from '../../simulation/virtualTime/schedules.ts';
-import { type ExecutionOrder, execute } from './execute.ts';
+import { type Execution, type ExecutionOrder, execute } from './execute.ts';
 import { type Trace, traceOf } from './trace.ts';
 
 /** One side of a comparison. */
@@ -19,6 +25,8 @@ export class Build {
   onHits: ((hits: Hits) => void) | undefined;
   /** Called before each run. It may throw, to end whatever work has asked for the run. */
   beforeRun: (() => void) | undefined;
+  /** Receives a disagreement that the adapter has found by itself. Without it, that ends the run. */
+  onDisagreement: ((error: DisagreementError) => void) | undefined;
   readonly #checked: readonly string[];
 
   /** @throws TargetError if its time passes by itself, so that no two runs are alike */
@@ -74,12 +82,24 @@ export class Build {
 
   async #trace(order: Omit<ExecutionOrder, 'profile'>, onHits?: (hits: Hits) => void): Promise<Trace> {
     this.beforeRun?.();
-    const { looks, broken, incidents, hits, trails, logged, handover } = await execute(this.adapter, {
+    const { looks, broken, incidents, hits, trails, logged, handover } = await this.#execute({
       ...order,
       profile: this.profile,
     });
     if (hits !== undefined) onHits?.(hits);
     return { ...traceOf(looks, broken, incidents), trails, logged, handover, reached: hits && this.#reached(hits) };
+  }
+
+  /** A frontend repeats some earlier scenarios before it begins the next one, which is not to blame for them. */
+  async #execute(order: ExecutionOrder): Promise<Execution> {
+    try {
+      return await execute(this.adapter, order);
+    } catch (error) {
+      if (!(error instanceof DisagreementError) || this.onDisagreement === undefined) throw error;
+      const { message, disagreement } = error;
+      this.onDisagreement(new DisagreementError(message, { target: this.adapter.target, ...disagreement }));
+      return this.#execute(order);
+    }
   }
 
   #reached(hits: Hits): Trace['reached'] {

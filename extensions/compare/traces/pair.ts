@@ -1,6 +1,6 @@
-import { UnreliableError } from '../../../adapters/adapter.ts';
+import { type Disagreement, DisagreementError } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
-import type { Both } from '../types.ts';
+import type { Both, CanonicalRow } from '../types.ts';
 import type { Build } from './build.ts';
 import { type Divergence, divergenceOf } from './divergence.ts';
 import type { Trace } from './trace.ts';
@@ -69,12 +69,28 @@ export class Pair implements Both<Build> {
   }
 }
 
-/** @throws UnreliableError if the build does not do the same again in these steps */
+/** @throws DisagreementError if the build does not do the same again in these steps */
 export async function expectRepeatable(build: Build, scenario: Scenario, earlier: Trace): Promise<void> {
   const found = divergenceOf(scenario, { base: earlier, target: await build.run(scenario) });
   if (found === undefined) return;
   const [{ name, column }] = found.differences;
-  throw new UnreliableError(
-    `${build.adapter.target} differs from itself: two runs of one scenario disagree on ${name} (${column}) after step ${found.step}`,
+  const { target } = build.adapter;
+  throw new DisagreementError(
+    `${target} differs from itself: two runs of one scenario disagree on ${name} (${column}) after step ${found.step}`,
+    { target, scenario: found.scenario, step: found.step, answers: answersIn(found) },
   );
+}
+
+/** Each row that differs is given whole, since the message of a refusal is not compared, but tells most. */
+function answersIn({ differences, base, target }: Divergence): Disagreement['answers'] {
+  return [...new Set(differences.map(({ name }) => name))].map((about) => ({
+    about,
+    first: rowText(base.get(about)),
+    second: rowText(target.get(about)),
+  }));
+}
+
+function rowText(row: CanonicalRow | undefined): string {
+  const cells = Object.entries(row?.cells ?? {}).map(([column, value]) => `${column}: ${value}`);
+  return cells.join('; ');
 }

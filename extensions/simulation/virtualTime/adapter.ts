@@ -89,7 +89,6 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
   const pool = new Pool(latest, frontends, start, (used) =>
     used.isSpent ? Instance.start(used.supervisor, boot, isLogged, startAudit) : used,
   );
-  const repeats = new Repeats();
   const coverage = new Coverage();
   const items = await latest.jvm.simulation.order('switches');
   const stepping: SteppingWithSources = {
@@ -152,6 +151,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
   };
   const abilities = boot.hasSharedData === true ? sharedDataAbilities : { capabilities, refusalOf: steppedRefusalOf };
   const described = await describe(latest.jvm.wire, profile, release);
+  const repeats = new Repeats(described.profile);
   const adapter = { mode: 'async', target, ...described, ...abilities, takesSkew: true, stepping, open, law } as const;
   return { adapter, latest: () => latest };
 }

@@ -16,7 +16,7 @@ function sessionAt(nowMs: number): AsyncSession {
 }
 
 async function repeatedAt(nowMs: number): Promise<number> {
-  const repeats = new Repeats();
+  const repeats = new Repeats('documented-3.4');
   const session = repeats.sampled(plainCluster(3), sessionAt(1));
   await session.apply({ do: 'heal' }, []).then(session.observe).then(session.close);
   await repeats.check(async () => sessionAt(nowMs));
@@ -26,6 +26,13 @@ async function repeatedAt(nowMs: number): Promise<number> {
 test('a scenario that goes another way the second time is told with the step', async () => {
   expect(await repeatedAt(1)).toBe(1);
   await expect(repeatedAt(2)).rejects.toThrow("differ in 'nowMs' after step 1 (heal)");
+  await expect(repeatedAt(2)).rejects.toMatchObject({
+    disagreement: {
+      scenario: { topology: plainCluster(3), commands: [{ do: 'heal' }] },
+      step: 1,
+      answers: [{ about: 'nowMs', first: '1', second: '2' }],
+    },
+  });
 });
 
 test('a view that has not changed is kept, and one that SQL shows otherwise is refused', async () => {

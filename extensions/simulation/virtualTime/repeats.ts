@@ -1,9 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type AsyncSession, type Observation, UnreliableError } from '../../../adapters/adapter.ts';
-import type { Command, Topology } from '../../../model/scenario.ts';
+import { type AsyncSession, DisagreementError, type Observation } from '../../../adapters/adapter.ts';
+import type { ProfileName } from '../../../model/profile.ts';
+import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
+import { unlike } from './unlike.ts';
 
 /** The first scenario is repeated, and then one in so many. */
 const ONE_IN = 25;
+/** The first few differences show the cause, and the others its effects. */
+const MOST_ANSWERS = 20;
 
 /** A command and its outcome, or an observation. */
 interface Event {
@@ -21,7 +25,13 @@ export class Repeats {
   /** How many have gone the same way twice. */
   count = 0;
   readonly #due: Sample[] = [];
+  readonly #profile: ProfileName;
   #opened = 0;
+
+  /** @param profile is named in a scenario that goes another way */
+  constructor(profile: ProfileName) {
+    this.#profile = profile;
+  }
 
   /** The session, recorded if it belongs to the sample. */
   sampled(topology: Topology, session: AsyncSession): AsyncSession {
@@ -58,12 +68,13 @@ export class Repeats {
 
   /**
    * Repeats those that have ended.
-   * @throws UnreliableError with the step at which one goes another way
+   * @throws DisagreementError with the step at which one goes another way
    */
   async check(open: (topology: Topology) => Promise<AsyncSession>): Promise<void> {
     for (const { topology, events } of this.#due.splice(0)) {
       const session = await open(topology);
-      await repeat(session, events).finally(() => session.close());
+      const suite = topology.sharedData === undefined ? 'replication' : 'snapshot';
+      await repeat(session, events, { profile: this.#profile, suite, topology }).finally(() => session.close());
       this.count += 1;
     }
   }
@@ -79,23 +90,29 @@ function comparable({ sharedData, parts, ...rest }: Observation): object {
   return sharedData === undefined ? rest : { ...rest, ...sharedData, bucket: { ...sharedData.bucket, folders } };
 }
 
-async function repeat(session: AsyncSession, events: readonly Event[]): Promise<void> {
+async function repeat(
+  session: AsyncSession,
+  events: readonly Event[],
+  setting: Omit<Scenario, 'commands' | 'choices'>,
+): Promise<void> {
   const commands: Command[] = [];
   for (const { command, result } of events) {
     // It would start a JVM.
     if (command?.do === 'restore') break;
     if (command !== undefined) commands.push(command);
-    const again = new Map(
-      Object.entries(await (command === undefined ? session.observe().then(comparable) : session.apply(command, []))),
-    );
+    const again = await (command === undefined ? session.observe().then(comparable) : session.apply(command, []));
+    const [before, now] = [new Map(Object.entries(result)), new Map(Object.entries(again))];
     // All observations of a session share one map of indices, which goes on growing.
-    const [field] =
-      Object.entries(result).find(([key, value]) => key !== 'indices' && !isDeepStrictEqual(value, again.get(key))) ??
-      [];
+    const fields = [...new Set([...before.keys(), ...now.keys()])].filter((key) => key !== 'indices');
+    const field = [...before.keys()].find(
+      (key) => fields.includes(key) && !isDeepStrictEqual(before.get(key), now.get(key)),
+    );
     if (field === undefined) continue;
+    const answers = fields.flatMap((key) => unlike(key, before.get(key), now.get(key))).slice(0, MOST_ANSWERS);
     const place = `in '${field}' after step ${commands.length} (${commands.at(-1)?.do ?? 'the start'})`;
-    throw new UnreliableError(
+    throw new DisagreementError(
       `the frontend is not deterministic: two runs of a scenario differ ${place}. Use ?clock=real`,
+      { scenario: { ...setting, commands, choices: commands.map(() => []) }, step: commands.length, answers },
     );
   }
   await session.confirm?.([]);
