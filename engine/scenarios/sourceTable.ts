@@ -36,6 +36,13 @@ export function past(first: number, most: number): Source['share'] {
   return (runs) => Math.min(most, Math.max(0, runs - first));
 }
 
+/** After how many runs a source at the top of its table has had so many turns. It must get them some time. */
+export function runsFor(turns: number, taken: Source['share']): number {
+  let runs = turns;
+  while (taken(runs) < turns) runs += 1;
+  return runs;
+}
+
 /** These runs, and then each multiple of `every`. */
 export function atRuns(first: readonly number[], every: number): Source['share'] {
   return (runs) => first.filter((run) => run <= runs).length + Math.floor(runs / every);

@@ -6,6 +6,7 @@ import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { overlapCoverage } from '../running/overlaps.ts';
+import { sourcesOf } from '../scenarios/walking/plan.ts';
 import type { EarlyEnd, Interruption } from '../search/budget.ts';
 import { reasonOf } from '../shrinking/repetition.ts';
 import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
@@ -213,6 +214,11 @@ function verdictOf({ adapter, suites }: Campaign, totals: Totals, property: Prop
   if (lack !== undefined) return lacking(lack);
   if (exercised > 0) return { verdict: 'pass' };
   if (totals.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
+  const { runsForRestores = 0 } = sourcesOf(adapter).targetSources ?? {};
+  if (property.suite === 'restore' && totals.runs < runsForRestores) {
+    const needed = `a certificate needs --runs ${runsForRestores} or more, and the --time for them`;
+    return { verdict: 'vacuous', reason: `only a few scenarios have restores; ${needed}` };
+  }
   const [usual] = mostFrequentFirst(totals, property.id);
   const reason =
     usual === undefined

@@ -134,6 +134,8 @@ export interface TargetSources {
   schemaChanges(options: WalkOptions): readonly Row[];
   /** They replace the whole table. */
   sharedData(options: WalkOptions): readonly Row[];
+  /** After so many runs with shared data, every kind of restore has been tried. */
+  readonly runsForRestores?: number;
 }
 
 /** The contract of adapters cannot name the engine's types, so this member is added here. */

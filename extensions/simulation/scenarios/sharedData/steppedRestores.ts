@@ -130,6 +130,9 @@ export function damageEpisode(nth: number, random: Random): readonly SharedDataG
 
 const episodes = [twice, elsewhere, damaged, secondGeneration];
 
+/** A certificate needs one of each. */
+export const restoreEpisodeCount = episodes.length;
+
 /** The whole of the nth scenario with restores, from 0. */
 export function restoreEpisode(nth: number, random: Random): readonly SharedDataGenerator[] {
   return inTurn(episodes, nth)(random, nth < episodes.length);
