@@ -14,8 +14,13 @@ const common = {
 /** What a client must be able to do to check the core promises. */
 export const needsFromOutside = ['createTable', 'load', 'query', 'readReplica', 'heal', 'advance'] as const;
 
-/** The core promises take over where the model ends. `core/` has their checks. */
-const core = { ...common, suite: 'replication', needs: ['inspection', 'unmodelled'], needsFromOutside } as const;
+/** With replicas, the core promises take over where the model ends. `core/` has their checks. */
+const core = {
+  ...common,
+  suite: 'replication',
+  needs: ['inspection', 'unmodelled', 'load'],
+  needsFromOutside,
+} as const;
 
 /** The property that each check inside a target speaks for. */
 export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { readonly check: Name } } = {
@@ -78,6 +83,16 @@ export const propertyOfCheck: { readonly [Name in Check]: IncidentProperty & { r
     title: 'committed writes become visible once the faults have ended',
   },
   recovery: { ...core, id: 'CP-4', check: 'recovery', title: 'the cluster heals once the faults have ended' },
+  deletion: {
+    ...common,
+    id: 'DL-1',
+    // Few scenarios alter a table, so a short run may have none.
+    level: 'should',
+    check: 'deletion',
+    suite: 'snapshot',
+    needs: ['inspection', 'unmodelled', 'enableSnapshots'],
+    title: 'while tables are altered, nothing is deleted that a table, a running job or the kept snapshot needs',
+  },
 };
 
 /** The properties that need no model, but a target that is watched from inside. */

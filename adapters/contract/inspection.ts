@@ -15,6 +15,7 @@ export const checks = [
   'credit',
   'visibility',
   'recovery',
+  'deletion',
 ] as const;
 export type Check = (typeof checks)[number];
 

@@ -531,6 +531,26 @@
   fixtures:
     - { name: SN-19-full-vacuum-takes-an-old-version, harm: healed }
 
+- title: '`DROP ROLLUP` deletes data that the only snapshot needs'
+  cause: storage.md#jobs-that-alter-tables
+  fixtures:
+    - { name: DL-1-dropped-rollup-leaves-the-snapshot }
+
+- title: A second schema change of a table deletes data that the only snapshot needs
+  cause: storage.md#jobs-that-alter-tables
+  fixtures:
+    - { name: DL-1-second-schema-change-leaves-the-snapshot }
+
+- title: A job whose publication waits for two snapshots costs the newer one its version
+  cause: storage.md#jobs-that-alter-tables
+  fixtures:
+    - { name: DL-1-late-publication-leaves-the-snapshot }
+
+- title: With `lake_enable_fullvacuum`, a schema change or rollup can stay unpublished for good
+  cause: storage.md#jobs-that-alter-tables
+  fixtures:
+    - { name: DL-1-full-vacuum-takes-a-first-version }
+
 - title: No snapshot is listed if the leader dies while it deletes the old one
   alsoSeenOn: [2025-12]
   cause: snapshots.md#hand-over

@@ -42,6 +42,16 @@ export const backendActions = [
 ] as const;
 export type BackendAction = (typeof backendActions)[number];
 
+/** What is done only with shared data: to a table, or with `stallAlterAnswers` to a compute node. */
+export const sharedDataActions = [
+  'addTwoRollups',
+  'addSyncView',
+  'dropRollup',
+  'switchFileBundling',
+  'stallAlterAnswers',
+] as const;
+export type SharedDataAction = (typeof sharedDataActions)[number];
+
 /** The same for the whole cluster. */
 export const clusterActions = [
   'cleanQueue',
@@ -89,12 +99,12 @@ export type Activity = (typeof activities)[number];
  */
 export interface Unmodelled {
   readonly do: 'unmodelled';
-  readonly action: TableAction | BackendAction | ClusterAction | NodeAction;
+  readonly action: TableAction | BackendAction | ClusterAction | NodeAction | SharedDataAction;
   /** For an action on nodes. Each is a backend, `leader`, `follower1` or `follower2`; `cutPower` also takes `frontends`, which is all of them. */
   readonly nodes?: readonly string[];
   /** For an action on a table. */
   readonly table?: string;
-  /** For an action on a backend. */
+  /** For an action on a backend or a compute node. */
   readonly backend?: string;
   /** For `await`. */
   readonly activity?: Activity;

@@ -115,7 +115,7 @@ export const columns: Subject = {
   ],
 };
 
-/** With shared data they are jobs, whose tasks the simulated nodes do not know. */
+/** With shared data they are jobs, which have scenarios of their own. */
 export const schemaChanges: Subject = {
   onlyWith: 'backends',
   opening: ['CREATE TABLE g_db.b <definition>'],

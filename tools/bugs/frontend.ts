@@ -19,7 +19,7 @@ export function frontendRow(bug: KnownBug): BugRow {
     harm: bug.listedAs ?? worstOf(bug, 'harm'),
     cause: bug.sharedCause ?? bug.title,
     needs: bug.needs,
-    seenOn: builds.length === searchedBuilds.length ? 'all' : builds.join(', '),
+    seenOn: builds.length === searchedBuilds.length ? 'all' : builds.join(', ') || laterBuildOf(bug),
     fixedIn: bug.fixedIn,
     isConfirmed: worstOf(bug, 'onCluster') !== undefined || bug.on41 === 'reproduced',
     cluster: clusterCell(bug),
@@ -45,6 +45,12 @@ function buildsOf(bug: KnownBug): readonly string[] {
   return searchedBuilds.filter(
     (build) => others.includes(build) || stories.some((story) => story?.includes(`frontend of ${versions[build]}`)),
   );
+}
+
+/** The release on which a bug was found that no searched build has shown; empty if its fixture names none. */
+function laterBuildOf({ fixtures: [first] }: KnownBug): string {
+  const { story = '' } = readFixture(join(root, `examples/found/${first?.name}.json`));
+  return /frontend of (\d+\.\d+)/.exec(story)?.[1] ?? '';
 }
 
 /** The path of a bug's report from the repository's root. One from a real cluster is preferred. */

@@ -15,7 +15,11 @@ export class SimulatedNode implements ComputeNode {
   listingOrder: readonly string[] = [];
   readonly #objects = new Map<string, string>();
   readonly #folder: Folder = new Folder({ store: { s3 }, path: 's3://lake/partition' }, () => this.#bucket());
-  readonly #worker = { tablet: async (id: number) => new LakeTablet(id, this.#folder), turnToPublish: async () => {} };
+  readonly #worker = {
+    tablet: async (id: number) => new LakeTablet(id, this.#folder),
+    turnToPublish: async () => {},
+    noteMiss: () => {},
+  };
   readonly #service = new LakeService(this.#worker, { log: () => {}, onNotOffered: () => {} });
 
   async create(isShared: boolean): Promise<void> {

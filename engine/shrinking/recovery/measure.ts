@@ -118,7 +118,8 @@ async function harmOfRecovery(
   incident?: FailureKind,
 ): Promise<LastingHarm | undefined> {
   const isCore = incident !== undefined && isCorePromise(checkOf(incident));
-  if (isCore || (adapter.stepping !== undefined && scenario.commands.some((command) => command.do === 'unmodelled')))
+  const canSettle = adapter.stepping !== undefined && scenario.topology.sharedData === undefined;
+  if (isCore || (canSettle && scenario.commands.some((command) => command.do === 'unmodelled')))
     return harmBySettling(adapter, scenario, profile, PATIENCE_MS, isCore ? undefined : incident);
   const usualMs = recoveryMs(adapter, scenario, profile);
   const after = (...waitsMs: readonly number[]) =>
@@ -227,12 +228,13 @@ function hasMaterializedView({ commands }: Scenario): boolean {
   return commands.some((command) => command.do === 'statement' && command.sql.startsWith('CREATE MATERIALIZED VIEW'));
 }
 
-/** Pauses, settings and statements about other objects leave the rows that a scenario is owed, so an examiner takes them for waits. */
+/** Pauses, settings, statements about other objects and alters with shared data leave the rows that a scenario is owed, so an examiner takes them for waits. */
 function unperturbed(judge: Judge): Judge {
   const asWaits =
     (feed: Judge['feed']): Judge['feed'] =>
     (command, outcome, before, after) => {
-      if (command.do === 'pause' || (isUnmodelled(command) && command.do !== 'unmodelled'))
+      const keepsRows = command.do !== 'unmodelled' || before.sharedData !== undefined;
+      if (command.do === 'pause' || (isUnmodelled(command) && keepsRows))
         feed({ do: 'advance', seconds: (after.nowMs - before.nowMs) / 1000 }, { kind: 'done' }, before, after);
       else feed(command, outcome, before, after);
     };

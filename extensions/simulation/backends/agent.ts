@@ -12,6 +12,8 @@ import { ok, type Status, statusCodes } from '../wire/messages/common.ts';
 import { alter } from './alter.ts';
 import { wait } from './clock.ts';
 import { clone } from './clone.ts';
+import { alterMetadata, rewrite } from './computeNodes/alter.ts';
+import type { Worker } from './computeNodes/worker.ts';
 import type { Life } from './machine.ts';
 import { changeMedium } from './migration.ts';
 import { orderOf } from './orders.ts';
@@ -144,6 +146,10 @@ export class Agent {
     switch (task.type) {
       case taskTypes.alter:
         return this.#alter(given(task.alter, 'a tablet to alter'));
+      case taskTypes.alterMetadata:
+        if (life.machine.worker === undefined) throw new NotOffered(`a task of type ${task.type}`);
+        await alterMetadata(life.machine.worker, given(task.alterMetadata, 'tablets to alter'));
+        return {};
       case taskTypes.create: {
         const [request, { worker }] = [given(task.create, 'a tablet to create'), life.machine];
         if (worker === undefined) return this.#create(request);
@@ -174,10 +180,19 @@ export class Agent {
   }
 
   async #alter(request: AlterRequest): Promise<TaskResult> {
-    if (this.#life.machine.worker !== undefined) throw new NotOffered('a schema change with shared data');
+    const { worker } = this.#life.machine;
+    if (worker !== undefined) return this.#alterInStore(worker, request);
     const result = await alter(this.#life, request);
     this.#reportVersion += 1;
     return result;
+  }
+
+  async #alterInStore(worker: Worker, request: AlterRequest): Promise<TaskResult> {
+    const { machine, signal } = this.#life;
+    await machine.switches.outwait('alters stall', [], signal);
+    await rewrite(worker, request);
+    await machine.switches.outwait('alter answers stall', [], signal);
+    return {};
   }
 
   #create({ tabletId, partitionId, schema, version, medium, baseTabletId = 0 }: CreateRequest): TaskResult {

@@ -128,6 +128,11 @@ export class Backends {
     disturb(this.#at(host), action);
   }
 
+  /** The one at a host. @throws Refusal when there is none */
+  machineAt(host: string): Machine {
+    return this.#at(host);
+  }
+
   /** These lose power at one instant. Those that ran start again. */
   async cutPower(hosts: readonly string[]): Promise<void> {
     const running = hosts.map((host) => this.#at(host)).filter(({ isUp }) => isUp);

@@ -9,6 +9,7 @@ const unmodelled = {
   failPublications: 'publish fails',
   stallAlters: 'alters stall',
   holdAlters: 'alters stall',
+  stallAlterAnswers: 'alter answers stall',
   delayDrops: 'drops late',
   delayTasks: 'tasks late',
   slowTasks: 'tasks slow',

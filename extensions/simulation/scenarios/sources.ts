@@ -1,4 +1,4 @@
-import { atRuns, type Row, share } from '../../../engine/scenarios/sourceTable.ts';
+import { atRuns, type Row, runsFor, share } from '../../../engine/scenarios/sourceTable.ts';
 import type { TargetSources, WalkOptions } from '../../../engine/scenarios/walking/plan.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { monitoredScenario } from './inspected/monitored.ts';
@@ -6,14 +6,19 @@ import { statementsWithLeaders, statementsWithRestart, statementsWithRestore } f
 import { dataLoss, duringCooldown, unmodelledSwarm } from './inspected/unmodelled.ts';
 import { overlapScenario } from './overlaps/overlap.ts';
 import { duringSchemaChange, schemaChangeCount } from './schemaChanges.ts';
+import { duringAlters } from './sharedData/alters.ts';
 import { hasFullVacuum } from './sharedData/fullVacuum.ts';
 import { steppedDamage, steppedFullVacuum, steppedGarbage, steppedRestore, steppedWalk } from './sharedData/stepped.ts';
+import { restoreEpisodeCount } from './sharedData/steppedRestores.ts';
+
+const usualRestores = atRuns([2, 6, 10, 21], 50);
 
 /** The scenarios that only a simulated frontend can run. Its adapter hands them to the engine. */
 export const simulationSources: TargetSources = {
   inspection: inspectionRows,
   schemaChanges: schemaChangeRows,
   sharedData: sharedDataRows,
+  runsForRestores: runsFor(restoreEpisodeCount, usualRestores),
 };
 
 /** They make code run for the checks that need no model. */
@@ -38,8 +43,9 @@ function schemaChangeRows(options: WalkOptions): readonly Row[] {
 
 /** A restore costs as much as several scenarios. The longest of the first ones opens the job of a second JVM. */
 export function sharedDataRows(options: WalkOptions, restoresFirst = false): readonly Row[] {
-  const restoring = atRuns(restoresFirst ? [1, 2, 3, 4] : [2, 6, 10, 21], 50);
+  const restoring = restoresFirst ? atRuns([1, 2, 3, 4], 50) : usualRestores;
   const [canRestore, hasGrammar] = [options.capabilities.has('restore'), options.capabilities.has('statement')];
+  const canAlter = options.capabilities.has('unmodelled');
   const damagesAll = canRestore && restoresFirst && options.capabilities.has('damageSnapshot');
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
   return [
@@ -49,6 +55,7 @@ export function sharedDataRows(options: WalkOptions, restoresFirst = false): rea
     ['statements-restore', canRestore && hasGrammar, atRuns([5], 60), (_, random) => statementsWithRestore(options, random)],
     ['statements',         hasGrammar,               share(1, 7),     (nth, random) => statementsWithRestart(nth, options, random)],
     ['full-vacuum',        hasFullVacuum(options),   share(1, 16),    (nth, random) => steppedFullVacuum(nth, options, random)],
+    ['alter',              canAlter,                 share(1, 3),     (nth, random) => duringAlters(nth, options, random)],
     ['snapshot-walk',      true,                     share(1, 1),     (nth, random) => steppedWalk(nth, options, random)],
   ];
 }

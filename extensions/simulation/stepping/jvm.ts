@@ -42,7 +42,7 @@ const UNCONCERNED =
 
 /** With shared data, also those of replicas, statistics and loads, and of compaction, for which the nodes report no need. */
 const BESIDE_SNAPSHOTS =
-  '.*(materialized|tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
+  '.*(tablet.?(sched|check|coll|reshard|write)|compaction|blacklist|audit|time.?printer|table.?keeper|predicate|state.?change|colocate|consistency|metric|load.?(job|timeout)).*|main';
 const sessionSettings = ["SET time_zone = '+08:00'", 'SET query_timeout = 28', 'SET insert_timeout = 3'];
 
 /** The options with which Java does not verify classes. */

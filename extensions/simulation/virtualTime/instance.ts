@@ -97,8 +97,8 @@ export class Instance {
       isCompared &&= command.do !== 'pause';
       return replay.around(command, () => commands.apply(this.#known(command)));
     };
-    const audit: Inspector[] = session instanceof SteppedSession ? [async () => session.inspect()] : [];
-    const inspectors = [...audit, (isLast: boolean) => replay.inspect(isLast)];
+    const audit: Inspector = async () => (session instanceof SteppedSession ? session : session.deletions).inspect();
+    const inspectors = [audit, (isLast: boolean) => replay.inspect(isLast)];
     const opened: AsyncSession = {
       apply: (command) => explained(supervisor, apply(command)).catch((error) => withCure(error, command.do)),
       observe: () => session.observe(),

@@ -13,6 +13,7 @@ import {
   backendActions,
   clusterActions,
   nodeActions,
+  sharedDataActions,
   tableActions,
   type Unmodelled,
 } from '../unmodelled.ts';
@@ -100,7 +101,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     description:
       'Does to StarRocks what the reference does not model. Only the checks that need no model go on after it.',
     members: {
-      action: oneOf([...tableActions, ...backendActions, ...clusterActions, ...nodeActions]),
+      action: oneOf([...tableActions, ...backendActions, ...clusterActions, ...nodeActions, ...sharedDataActions]),
       nodes: optional(names),
       table: optional(tableName),
       backend: optional(name),
@@ -143,6 +144,11 @@ function unmodelledWords({ action, table, backend, activity, entries = 1, nodes 
     addColumn: `add the column w to ${table}, or drop it`,
     addRollup: `begin to add a rollup to ${table}`,
     cancelAlter: `cancel the schema change or rollup of ${table}`,
+    addTwoRollups: `begin to add two rollups to ${table}, of which one waits for the other`,
+    addSyncView: `begin to add a synchronous materialized view to ${table}`,
+    dropRollup: `drop the rollup of ${table}`,
+    switchFileBundling: `begin to switch file bundling on or off for ${table}`,
+    stallAlterAnswers: `let ${backend} rewrite tablets for schema changes and rollups, but hold back its answers`,
     timeOutCall: `let the next call with tasks for ${backend} time out after it has taken effect`,
     delayTasks: `let ${backend} begin its tasks late and out of order`,
     slowTasks: `let each task of ${backend} take over a minute`,

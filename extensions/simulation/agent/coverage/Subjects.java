@@ -20,7 +20,8 @@ final class Subjects {
     private static final String[] OF_SHARED_DATA = {"lake/snapshot/", "lake/vacuum/", "lake/LakeTableHelper",
         "lake/Recycle", "lake/StarMgrMetaSyncer", "catalog/CatalogRecycleBin", "journal/CheckpointWorker",
         "journal/GlobalStateCheckpointWorker", "journal/StarMgrCheckpointWorker", "leader/CheckpointController",
-        "persist/ClusterSnapshot", "server/SharedDataStorageVolumeMgr", "server/StorageVolumeMgr"};
+        "persist/ClusterSnapshot", "server/SharedDataStorageVolumeMgr", "server/StorageVolumeMgr",
+        "alter/AlterHandler", "alter/AlterJobV2", "alter/Lake", "alter/MaterializedViewHandler"};
 
     private Subjects() {}
 

@@ -2,8 +2,9 @@ import type { Order } from '../../../../adapters/adapter.ts';
 import { statusCodes } from '../../wire/messages/common.ts';
 import * as Lake from '../../wire/messages/lake.ts';
 import type { Listeners } from '../machine.ts';
-import { NotOffered, refusalOf } from '../refusal.ts';
+import { given, NotOffered, Refusal, refusalOf } from '../refusal.ts';
 import { ROW_BYTES } from '../tablet.ts';
+import { keepLog } from './alter.ts';
 import { deleteTablets } from './deletion.ts';
 import { vacuumFully } from './fullVacuum.ts';
 import { abort, compact } from './load.ts';
@@ -24,10 +25,10 @@ interface Ended {
 
 /** Publishes, compacts, vacuums and deletes what lies in the store (service/service_be/lake_service.cpp). */
 export class LakeService {
-  readonly #worker: Pick<Worker, 'tablet' | 'turnToPublish'>;
+  readonly #worker: Pick<Worker, 'tablet' | 'turnToPublish' | 'noteMiss'>;
   readonly #context: Listeners;
 
-  constructor(worker: Pick<Worker, 'tablet' | 'turnToPublish'>, context: Listeners) {
+  constructor(worker: Pick<Worker, 'tablet' | 'turnToPublish' | 'noteMiss'>, context: Listeners) {
     this.#worker = worker;
     this.#context = context;
   }
@@ -39,6 +40,14 @@ export class LakeService {
         return Lake.publishResponse.encode(await this.#publish(Lake.publishRequest.decode(body)));
       case 'aggregate_publish_version':
         return Lake.publishResponse.encode(await this.#aggregate(Lake.aggregateRequest.decode(body).requests));
+      case 'publish_log_version': {
+        const { tabletIds, transaction, version } = Lake.publishLogRequest.decode(body);
+        return this.#keepLogs(tabletIds, [transaction], [version]);
+      }
+      case 'publish_log_version_batch': {
+        const { tabletIds, transactions, versions } = Lake.publishLogsRequest.decode(body);
+        return this.#keepLogs(tabletIds, transactions, versions);
+      }
       case 'compact':
         return Lake.compactResponse.encode(await this.#compact(body));
       case 'abort_txn':
@@ -67,7 +76,7 @@ export class LakeService {
   #publish(request: Lake.PublishRequest, unstored: Unstored[] = []): Promise<Ended> {
     return this.#each(request.tabletIds, async (tablet) => {
       await this.#worker.turnToPublish(request.timeoutMs ?? PUBLISH_MS);
-      const version = await publish(tablet, request);
+      const version = await this.#publishing(tablet, () => publish(tablet, request));
       if (version !== undefined) unstored.push(version);
     });
   }
@@ -77,6 +86,28 @@ export class LakeService {
     const unstored: Unstored[] = [];
     const ended = together(await Promise.all(requests.map((request) => this.#publish(request, unstored))));
     return hasFailed(ended) ? ended : this.#tried([], () => storeBundle(unstored));
+  }
+
+  async #keepLogs(
+    ids: readonly number[],
+    transactions: readonly Lake.Transaction[],
+    versions: readonly number[],
+  ): Promise<Buffer> {
+    const { failed } = await this.#each(ids, (tablet) =>
+      this.#publishing(tablet, async () => {
+        for (const [nth, transaction] of transactions.entries())
+          await keepLog(tablet, transaction, given(versions[nth], 'a version for each transaction'));
+      }),
+    );
+    return Lake.publishLogResponse.encode({ failed });
+  }
+
+  /** The frontend shows nowhere why a publication fails, and only tries it again. So the node tells what it has missed. */
+  #publishing<T>({ id }: LakeTablet, work: () => Promise<T>): Promise<T> {
+    return work().catch((error: unknown) => {
+      if (error instanceof Refusal && error.code === statusCodes.notFound) this.#worker.noteMiss(id, error.message);
+      throw error;
+    });
   }
 
   #compact(body: Buffer): Promise<Ended> {

@@ -43,7 +43,8 @@ export async function abort({ id, folder }: LakeTablet, transaction: Transaction
   ]);
 }
 
-async function segmentsOf({ id, folder }: LakeTablet, transaction: Transaction, rows: readonly string[]) {
+/** Stores rows for a tablet, and gives the names of their objects. */
+export async function segmentsOf({ id, folder }: LakeTablet, transaction: Transaction, rows: readonly string[]) {
   if (rows.length === 0) return [];
   // A restored cluster uses the ids of transactions again.
   const hash = createHash('md5').update([id, ...rows].join());

@@ -23,6 +23,16 @@ export function logName(tabletId: number, { id, hasCombinedLog }: Transaction): 
   return hasCombinedLog === true ? `log/${hex(id)}.logs` : `log/${hex(tabletId)}_${hex(id)}.log`;
 }
 
+/** Of the log of a load that was published while a job still filled the tablet. */
+export function versionLogName(tabletId: number, version: number): string {
+  return `log/${hex(tabletId)}_${hex(version)}.vlog`;
+}
+
+/** Whether it is a {@link versionLogName}. */
+export function isVersionLog(name: string): boolean {
+  return name.endsWith('.vlog');
+}
+
 /** The transaction in a {@link logName}. */
 export function transactionIn(name: string): number {
   return numbersIn(name).at(-1) ?? 0;

@@ -1,11 +1,15 @@
 import { statusCodes } from '../../wire/messages/common.ts';
 import type { PublishRequest, Transaction } from '../../wire/messages/lake.ts';
 import { NotOffered, Refusal } from '../refusal.ts';
+import { loadsDuringJob, removeVersionLogs } from './alter.ts';
 import { logName, SHARED, versionName } from './names.ts';
 import { type Bundle, type Change, globalIdOf, type LakeTablet, type Metadata } from './tablet.ts';
 
 /** `lake_max_garbage_version_distance`: a vacuum visits a version so often, even if none has garbage. */
 const MAX_GARBAGE_DISTANCE = 100;
+
+/** The id by which a job raises the version of a tablet that it has not touched. It has no log. */
+const EMPTY_TRANSACTION = -1;
 
 /** The new version of a tablet, which is not stored yet. */
 export interface Unstored {
@@ -29,6 +33,7 @@ export async function publish(tablet: LakeTablet, request: PublishRequest): Prom
   });
   if (isAggregated === true) return { tablet, version, metadata };
   await tablet.folder.write(versionName(tablet.id, version), metadata);
+  await removeVersionLogs(tablet, version);
   // Other logs stay until the frontend has them deleted or vacuumed.
   if (transactions.length === 1 && last.hasCombinedLog !== true) await tablet.folder.remove([logName(tablet.id, last)]);
   return undefined;
@@ -40,6 +45,7 @@ export async function storeBundle(all: readonly Unstored[]): Promise<void> {
   if (first === undefined) throw new Refusal('no node has handed over metadata to bundle');
   const bundle: Bundle = Object.fromEntries(all.map(({ tablet, metadata }) => [tablet.id, metadata]));
   await first.tablet.folder.write(versionName(SHARED, first.version), bundle);
+  for (const { tablet, version } of all) await removeVersionLogs(tablet, version);
 }
 
 function lastOf({ baseVersion, newVersion, transactions }: PublishRequest): Transaction {
@@ -55,7 +61,7 @@ async function applied(tablet: LakeTablet, request: PublishRequest, last: Transa
   const base = await tablet.get(baseVersion);
   if (newVersion === baseVersion) return base;
   let next = successorOf(base, baseVersion);
-  for (const [nth, transaction] of transactions.entries()) {
+  for (const [nth, transaction] of transactions.filter(({ id }) => id !== EMPTY_TRANSACTION).entries()) {
     const written = await tablet.writtenBy(transaction);
     // The first may have been published alone, before the frontend made a batch.
     const published = written === undefined && nth === 0 ? await tablet.find(baseVersion + 1, transaction) : undefined;
@@ -67,6 +73,7 @@ async function applied(tablet: LakeTablet, request: PublishRequest, last: Transa
     }
     if (published !== undefined && newVersion === baseVersion + 1) return published;
     next = published ? successorOf(published, baseVersion + 1) : changed(next, written);
+    for (const load of await loadsDuringJob(tablet, written, newVersion)) next = changed(next, load);
   }
   return { ...next, globalId: globalIdOf(last), commitSeconds: last.commitSeconds ?? 0 };
 }

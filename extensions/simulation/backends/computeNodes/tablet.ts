@@ -26,6 +26,8 @@ export interface Change {
   readonly segments: readonly string[];
   /** The objects that a compaction has merged into those. */
   readonly replaced?: readonly string[];
+  /** The version of another tablet that a job has rewritten into those. */
+  readonly rewrittenVersion?: number;
 }
 
 /** The changes of a transaction, by the ids of their tablets. */
@@ -71,6 +73,13 @@ export class LakeTablet {
   async rowsAt(version: number): Promise<readonly string[]> {
     const read = async (name: string) => (await this.folder.find<string[]>(name)) ?? this.folder.missing(name);
     return (await Promise.all((await this.get(version)).segments.map(read))).flat();
+  }
+
+  /** The names of the objects that make up a version. @throws Refusal when one is missing */
+  async objectsAt(version: number): Promise<readonly string[]> {
+    const [stored, own] = [await this.folder.names(), versionName(this.id, version)];
+    const names = [stored.includes(own) ? own : versionName(SHARED, version), ...(await this.get(version)).segments];
+    return names.map((name) => (stored.includes(name) ? name : this.folder.missing(name)));
   }
 
   /**

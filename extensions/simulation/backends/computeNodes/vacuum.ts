@@ -2,7 +2,7 @@ import { statusCodes } from '../../wire/messages/common.ts';
 import type { VacuumRequest } from '../../wire/messages/lake.ts';
 import { Refusal } from '../refusal.ts';
 import type { Folder } from './folder.ts';
-import { FIRST_VERSION, SHARED, transactionIn, versionName } from './names.ts';
+import { FIRST_VERSION, isVersionLog, SHARED, transactionIn, versionName } from './names.ts';
 import type { LakeTablet } from './tablet.ts';
 import type { Worker } from './worker.ts';
 
@@ -80,5 +80,6 @@ function expiredVersions(plans: readonly Plan[], { retained = [], isBundled }: V
 
 /** Of all tablets in the folder. Nobody asks whether a transaction has been published. */
 export async function removeLogs(folder: Folder, oldestActiveId: number): Promise<void> {
-  await folder.remove((await folder.names('log/')).filter((name) => transactionIn(name) < oldestActiveId));
+  const logs = (await folder.names('log/')).filter((name) => !isVersionLog(name));
+  await folder.remove(logs.filter((name) => transactionIn(name) < oldestActiveId));
 }

@@ -17,6 +17,8 @@ export interface Protocols {
   readonly bucket: typeof s3Bucket;
   /** Where publications wait; without it they never do. */
   readonly publications?: Pick<PublicationQueue, 'turn'>;
+  /** Hears of each publication that has failed because an object is not there. */
+  readonly onMiss?: (tabletId: number, message: string) => void;
 }
 
 const realProtocols: Protocols = { serve: grpcServer, call: callGrpc, bucket: s3Bucket };
@@ -67,6 +69,11 @@ export class Worker {
   async turnToPublish(timeoutMs: number): Promise<void> {
     if ((await this.#protocols.publications?.turn(timeoutMs)) === false)
       throw new Refusal(`the publication has not begun within ${timeoutMs} ms`, statusCodes.timeout);
+  }
+
+  /** Tells that a publication for a tablet has not found an object. */
+  noteMiss(tabletId: number, message: string): void {
+    this.#protocols.onMiss?.(tabletId, message);
   }
 
   async #askFor(shardId: number): Promise<Buffer> {

@@ -9,6 +9,7 @@ import {
   type ClusterAction,
   clusterActions,
   isAmong,
+  sharedDataActions,
   tableActions,
   type Unmodelled,
 } from '../../../../model/commands/unmodelled.ts';
@@ -31,6 +32,7 @@ export async function carryOutUnmodelled(command: Unmodelled, scene: Scene): Pro
   if (action === 'cutOff')
     throw new TargetError('unable', 'the simulation has no network partitions: use cluster:FOLDER');
   if (action === 'fillDisks') throw new TargetError('unable', 'the simulation has no ENOSPC: use cluster:FOLDER');
+  if (isAmong(sharedDataActions, action)) throw new TargetError('unable', `${action} needs shared data`);
   if (action === 'cutPower') return cutPower(command.nodes ?? [], scene);
   if (isAmong(tableActions, action)) return onTable(action, table, scene);
   if (isAmong(clusterActions, action)) return onCluster[action](scene, command);

@@ -3,6 +3,7 @@ import type { Command, Topology } from '../../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../../model/snapshot/commands.ts';
 import { statementRefusal } from '../../stepping/statements.ts';
 import * as RealTime from '../abilities.ts';
+import { alterRefusal } from './alters.ts';
 import { BUILTIN_LOCATION } from './store.ts';
 
 /** What a stepped frontend with shared data takes. */
@@ -16,6 +17,7 @@ export const sharedDataAbilities = {
     'pause',
     'monitor',
     'statement',
+    'unmodelled',
   ]),
   topology: { backends: [], sharedData: RealTime.usualSpec },
   refusalOf,
@@ -23,6 +25,7 @@ export const sharedDataAbilities = {
 
 function refusalOf(command: Command): string | undefined {
   if (command.do === 'statement') return statementRefusal(command);
+  if (command.do === 'unmodelled') return alterRefusal(command);
   if (command.do === 'restore' && command.computeNodes?.length === 0)
     return 'holds a restore without compute nodes, after which no table can be read';
   return RealTime.refusalOf(command);

@@ -27,6 +27,7 @@ export class Observer {
   #shortcut: Shortcut | undefined;
   #catalog: CatalogLook | undefined;
   #last: SharedDataView | undefined;
+  #hasJobs = false;
 
   constructor(leader: Leader, outside: Outside, readsBySql: boolean) {
     this.#leader = leader;
@@ -47,7 +48,10 @@ export class Observer {
   /** Learns of a command, and so of the tables that may have changed. */
   note(command: Command): void {
     this.#reader.note(command);
-    if (this.#readsBySql || !this.#leader.isUp || !leavesCatalog(command)) this.#catalog = undefined;
+    this.#hasJobs ||= command.do === 'unmodelled';
+    // A job changes a table by itself, and may do so without a new object in the store.
+    if (this.#hasJobs) this.#shortcut?.forget();
+    if (this.#readsBySql || this.#hasJobs || !this.#leader.isUp || !leavesCatalog(command)) this.#catalog = undefined;
     if ('table' in command) this.#shortcut?.forget(command.table);
     if ('object' in command && command.object.kind === 'table') this.#shortcut?.forget(command.object.name);
     if (!this.#leader.isUp) this.#shortcut?.forget();

@@ -5,12 +5,15 @@ import { createShelf } from '../../../../adapters/objects/shelf.ts';
 import { Backends } from '../../backends/backends.ts';
 import { wait } from '../../backends/clock.ts';
 import { PublicationQueue } from '../../backends/computeNodes/publicationQueue.ts';
-import type { Listeners } from '../../backends/machine.ts';
+import type { LakeTablet } from '../../backends/computeNodes/tablet.ts';
+import type { Listeners, Machine } from '../../backends/machine.ts';
+import { Refusal } from '../../backends/refusal.ts';
 import { SteppingError } from '../../stepping/line.ts';
 import type { Simulation } from '../../stepping/simulation.ts';
 import type { VirtualNetwork } from '../../stepping/virtualNetwork.ts';
 import type { Address } from '../../wire/network.ts';
 import { StoreFaults } from '../storeFaults.ts';
+import { type Stall, stalls } from './alters.ts';
 import { FileService } from './fileService.ts';
 import { headedServer, virtualProtocols } from './protocols.ts';
 import { properties } from './store.ts';
@@ -36,11 +39,15 @@ export class Outside {
   readonly faults = new StoreFaults();
   /** The requests to the nodes, until it is taken out. */
   readonly orders: Order[] = [];
+  /** What publications have not found, by tablet, until it is taken out. */
+  readonly misses = new Map<number, string>();
   readonly properties = properties;
   /** Awaited before the frontend gets a file. */
   beforeFetch: (() => Promise<unknown> | undefined) | undefined;
   readonly #listeners: Listeners;
   readonly #nodes = new Map<string, Address>();
+  /** By the name of the node. */
+  readonly #stalls = new Map<string, Stall>();
   #attached: Attached | undefined;
   #holdsPublications = false;
 
@@ -65,7 +72,10 @@ export class Outside {
     );
     const publications = new PublicationQueue(clock);
     publications.hold(this.#holdsPublications);
-    const protocols = virtualProtocols(this.objects, publications);
+    const protocols = virtualProtocols(this.objects, {
+      publications,
+      onMiss: (id, message) => this.misses.set(id, message),
+    });
     const backends = new Backends({ ...this.#listeners, ...pace, network, clock, protocols });
     this.#attached = { network, backends, publications };
   }
@@ -76,9 +86,35 @@ export class Outside {
     this.#current.publications.hold(isHeld);
   }
 
+  /** The node of this name holds the tasks of jobs from now on, for whichever frontend; without a stall it goes on. False if it is unknown. */
+  stall(name: string, stall: Stall | undefined): boolean {
+    const machine = this.#machine(name);
+    if (machine === undefined) return false;
+    if (stall === undefined) this.#stalls.delete(name);
+    else this.#stalls.set(name, stall);
+    // A task that is let go must meet the new stall.
+    if (stall !== undefined) machine.switches.turn(stall, true);
+    for (const other of stalls.filter((each) => each !== stall)) machine.switches.turn(other, false);
+    return true;
+  }
+
+  /** All nodes go on with the tasks of jobs. */
+  endStalls(): void {
+    for (const name of this.#stalls.keys()) this.stall(name, undefined);
+  }
+
+  /** A tablet, as a node finds it. The simulation must be stepped meanwhile. @throws Refusal when the star manager does not know it */
+  async tablet(id: number): Promise<LakeTablet> {
+    const workers = [...this.#nodes.keys()].flatMap((name) => this.#machine(name)?.worker ?? []);
+    const worker = workers.find(({ heardMs }) => heardMs > 0);
+    if (worker === undefined) throw new Refusal('no star manager has sent a heartbeat');
+    return worker.tablet(id);
+  }
+
   /** Starts the nodes again. They have no state, and get their addresses by their order. */
   async startNodes(): Promise<void> {
     for (const _ of this.#nodes) await this.#current.backends.startComputeNode();
+    for (const [name, stall] of this.#stalls) this.stall(name, stall);
   }
 
   /** Where the compute node of this name listens. It is started when it is first asked for. */
@@ -96,6 +132,11 @@ export class Outside {
   /** A connection to the frontend, as a node has it. */
   connect(): Duplex {
     return this.#current.network.connect();
+  }
+
+  #machine(name: string): Machine | undefined {
+    const address = this.#nodes.get(name);
+    return address && this.#current.backends.machineAt(address.host);
   }
 
   get #current() {

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { ObjectStore } from '../../../../adapters/objects/store.ts';
 import type { Bucket } from '../../backends/computeNodes/bucket.ts';
-import type { PublicationQueue } from '../../backends/computeNodes/publicationQueue.ts';
 import type { Protocols } from '../../backends/computeNodes/worker.ts';
 import { Refusal } from '../../backends/refusal.ts';
 import { opensStore } from './store.ts';
@@ -23,9 +22,9 @@ export function headedServer(handle: Handler): (connection: Duplex) => void {
 }
 
 /** Those of compute nodes on the virtual network: the messages of gRPC as `Grpc.java` frames them, and a store in memory. */
-export function virtualProtocols(objects: ObjectStore, publications: PublicationQueue): Protocols {
+export function virtualProtocols(objects: ObjectStore, more: Pick<Protocols, 'publications' | 'onMiss'>): Protocols {
   return {
-    publications,
+    ...more,
     serve: headedServer,
     call: async (connection, method, request) => {
       connection.write(Buffer.concat([Buffer.from(`${method}\n`), request]));

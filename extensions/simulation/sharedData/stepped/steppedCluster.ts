@@ -25,6 +25,9 @@ import { restoreFile, type Site, type Stock } from '../operator.ts';
 import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
+import { alter } from './alters.ts';
+import { DeletionCheck } from './deletions/check.ts';
+import { takeStock } from './deletions/stock.ts';
 import { type ClusterExport, exportIn, objectsIn, replaceObjects } from './export.ts';
 import { waitForJob } from './jobWait.ts';
 import { Leader, type Processes } from './leader.ts';
@@ -52,6 +55,7 @@ export class SteppedCluster implements SharedCluster {
   /** @throws UnreliableError if the nodes or the store have refused something that real ones know */
   readonly expectNoLapse: () => void;
   readonly leader: Leader;
+  readonly deletions = new DeletionCheck();
   readonly #parts: Parts;
   readonly #retentionMs: number;
   readonly #requests = new Requests();
@@ -90,7 +94,10 @@ export class SteppedCluster implements SharedCluster {
     this.#parts.observer.note(command);
     try {
       const outcome = await work();
-      if (!this.leader.jvm.simulation.notices.blocksViews) this.#look = await read(this.#parts);
+      if (this.leader.jvm.simulation.notices.blocksViews) return outcome;
+      this.#look = await read(this.#parts);
+      this.deletions.note(command, outcome);
+      if (this.deletions.isOn && this.isUp && !this.#isSpoiled) await this.#checkDeletions();
       return outcome;
     } catch (error) {
       if (!this.#isSpoiled || !(error instanceof TargetError)) throw error;
@@ -169,6 +176,7 @@ export class SteppedCluster implements SharedCluster {
   heal(): void {
     this.faults.heal();
     this.#parts.outside.holdPublications(false);
+    this.#parts.outside.endStalls();
   }
 
   crash(): Promise<void> {
@@ -203,12 +211,21 @@ export class SteppedCluster implements SharedCluster {
         return monitor(command, this.leader.jvm);
       case 'statement':
         return runStatement(command, this.leader.jvm.wire).then((outcome) => this.leader.tick().then(() => outcome));
+      case 'unmodelled':
+        return alter(command, this.leader.jvm, this.names, this.#parts.outside).finally(() => this.leader.tick());
       case 'holdPublish':
         this.#parts.outside.holdPublications(command.on);
         return done;
       default:
         return this.#say(command);
     }
+  }
+
+  /** It is part of every run, and not only of those that are judged, so that the frontend is asked the same in all. */
+  async #checkDeletions(): Promise<void> {
+    const [{ outside }, { sharedData }] = [this.#parts, this.#look];
+    const stock = await takeStock(this.leader.jvm, outside, sharedData.catalog.tables);
+    this.deletions.judge(stock, sharedData);
   }
 
   async #say(command: Command): Promise<Outcome> {

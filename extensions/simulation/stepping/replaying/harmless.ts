@@ -109,7 +109,7 @@ const harmless: readonly Harmless[] = [
   },
   {
     reason: 'The leader has a wrapper that looks the same resource up when it is first used.',
-    kinds: ['TransactionState.computeResource different'],
+    kinds: ['TransactionState.computeResource different', 'AlterJobV2.computeResource different'],
     when: (difference) => ownerOf(difference)?.type === 'LazyComputeResource',
   },
   {

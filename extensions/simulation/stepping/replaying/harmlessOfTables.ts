@@ -30,6 +30,29 @@ export const harmlessOfTables: readonly Harmless[] = [
   },
   {
     reason:
+      'While snapshots are on, the leader copies its schema changes among its rollups. A follower has each job once, and runs it as a new leader.',
+    of: 'follower',
+    kinds: ['AlterHandler.alterJobsV2 missing'],
+    when: (difference) =>
+      difference.path.some(({ key }) => key === 'materializedViewHandler') &&
+      /^LakeTable\w*(SchemaChange|AlterMeta)Job$/.test(ownerOf(difference)?.type ?? ''),
+  },
+  {
+    reason:
+      'A follower dates the version that a job has made by the end of that job. A later time at most makes a materialized view refresh once more.',
+    of: 'follower',
+    kinds: ['PhysicalPartition.visibleVersionTime higher'],
+    when: ({ operations }) => operations.includes('OP_ALTER_JOB_V2'),
+  },
+  {
+    reason:
+      'It marks the versions from before a switch of file bundling until they are vacuumed. A new leader vacuums again.',
+    of: 'follower',
+    kinds: ['PhysicalPartition.metadataSwitchVersion higher'],
+    when: ({ expected }) => expected === '0',
+  },
+  {
+    reason:
       'A load that is aborted because its database is gone has no time of its end, so its record expires at once.',
     kinds: ['DatabaseTransactionMgr.finalStatusTransactionStateDeque missing ABORTED'],
   },

@@ -20,6 +20,7 @@ export const taskTypes = {
   migrate: 4,
   publish: 16,
   clearTransaction: 18,
+  alterMetadata: 21,
   alter: 22,
   forgetAutoIncrement: 25,
   compact: 26,
@@ -119,8 +120,20 @@ const publishType = struct({
 });
 export type PublishRequest = ValueOf<typeof publishType>;
 
-const alterType = struct({ baseTabletId: needed(1, i64), tabletId: needed(2, i64), version: needed(5, i64) });
+const alterType = struct({
+  baseTabletId: needed(1, i64),
+  tabletId: needed(2, i64),
+  version: needed(5, i64),
+  /** Only in an object store. */
+  transactionId: optional(9, i64),
+});
 export type AlterRequest = ValueOf<typeof alterType>;
+
+const alterMetadataType = struct({
+  tablets: needed(1, list(struct({ tabletId: needed(1, i64) }))),
+  transactionId: optional(3, i64),
+});
+export type AlterMetadataRequest = ValueOf<typeof alterMetadataType>;
 
 /** A task for a backend. */
 export const taskType = struct({
@@ -133,6 +146,7 @@ export const taskType = struct({
   publish: optional(19, publishType),
   clearTransaction: optional(21, struct({ transactionId: needed(1, i64) })),
   alter: optional(24, alterType),
+  alterMetadata: optional(26, alterMetadataType),
   compact: optional(28, struct({ tabletIds: needed(1, list(i64)) })),
 });
 export type Task = ValueOf<typeof taskType>;

@@ -42,6 +42,20 @@ export const aggregateRequest = message({
 });
 export const publishResponse = message({ failed: tabletIds, status: needed(3, statusType) });
 
+/** Keeps what transactions have written to the new tablets of a running job, under the versions that they have made. */
+export const publishLogsRequest = message({
+  tabletIds: someTabletIds,
+  versions: needed(3, numbers),
+  transactions: needed(4, repeated(transactionType)),
+});
+/** The same for one transaction. */
+export const publishLogRequest = message({
+  tabletIds: someTabletIds,
+  version: needed(3, int32),
+  transaction: needed(4, transactionType),
+});
+export const publishLogResponse = message({ failed: tabletIds });
+
 /** Merges the rows of a version, in a transaction that is then published like a load. */
 export const compactRequest = message({
   tabletIds: someTabletIds,
