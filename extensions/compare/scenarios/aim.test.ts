@@ -9,11 +9,11 @@ import { countOf } from '../../../model/util/lists.ts';
 import { oneByCues } from '../../simulation/scenarios/cues.ts';
 import { subjectsToward } from '../../simulation/scenarios/everyStatement.ts';
 import { concurrencyOf, cuesOf, type Edit } from './aim.ts';
-import { otherValuesOf, withGuards } from './guards.ts';
+import { otherValuesOf, propertiesNamedBy, withGuards } from './guards.ts';
 
 /** Line 10 of a method, with this digest. */
 function edit(mentions: readonly Mention[], guards: readonly Guard[] = [], digest = 1): Edit {
-  const lines = [{ number: 10, digest, targets: [], probe: 0, branches: [] }];
+  const lines = [{ number: 10, digest, targets: [], probe: 0, branches: [], call: 'B.b' }];
   return { method: { file: 'A.java', name: 'A.check', digest, lines }, lines, surroundings: { guards, mentions } };
 }
 
@@ -68,11 +68,26 @@ test('the subject of a statement that reaches the change comes first', () => {
 
 test('races are for a change that touches a lock or shared state, or moves a line in a method with a lock', () => {
   const at = (line: number, role: NonNullable<Mention['role']>): readonly Mention[] => [{ line, symbol: 'B.b', role }];
+  const ofTarget = (changed: Edit, ...base: Edit[]) => concurrencyOf({ base, target: [changed] });
   expect([
-    concurrencyOf([edit(at(10, 'lock'))]),
-    concurrencyOf([edit(at(10, 'state'))]),
-    concurrencyOf([edit(at(3, 'lock')), edit(at(3, 'lock'), [], 2)]),
-    concurrencyOf([edit(at(3, 'lock')), edit(at(3, 'lock'))]),
-    concurrencyOf([{ ...edit([]), surroundings: undefined }]),
+    ofTarget(edit(at(10, 'lock'))),
+    ofTarget(edit(at(10, 'state'))),
+    ofTarget(edit(at(3, 'lock')), edit(at(3, 'lock'), [], 2)),
+    ofTarget(edit(at(3, 'lock')), edit(at(3, 'lock'))),
+    ofTarget({ ...edit([]), surroundings: undefined }),
   ]).toEqual(['lock', 'state', 'nothing', 'lock', 'lock']);
+});
+
+test('one more copy of a finally block, and a deleted method, touch no lock', () => {
+  const unlocking = edit([{ line: 10, symbol: 'Locker.unlock', role: 'lock' }]);
+  const copies = [...unlocking.lines, ...unlocking.lines.map((line) => ({ ...line, probe: 1 }))];
+  const copied = { ...unlocking, method: { ...unlocking.method, lines: copies } };
+  expect(concurrencyOf({ base: [], target: [copied] })).toBe('nothing');
+  expect(concurrencyOf({ base: [unlocking], target: [] })).toBe('nothing');
+  expect(concurrencyOf({ base: [{ ...unlocking, bordering: [] }], target: [] })).toBe('lock');
+});
+
+test('a table property that an edited line only names is a guard too', () => {
+  const namedAt = (line: number) => propertiesNamedBy(cuesOf([edit([{ line, symbol: 'Index.isColocateTable' }])]));
+  expect([namedAt(10), namedAt(30)]).toEqual([[{ kind: 'property', name: 'colocate_with', distance: 0 }], []]);
 });

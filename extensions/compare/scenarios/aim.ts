@@ -1,11 +1,12 @@
 /** What the code around a change says about the scenarios that could reach it. */
 
-import type { ChangedMethod, Guard, Mention, Method, Surroundings } from '../../../adapters/adapter.ts';
+import type { ChangedMethod, Guard, Mention, Method, SourceLine, Surroundings } from '../../../adapters/adapter.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { type Cues, cuesIn } from '../../simulation/scenarios/cues.ts';
+import type { Both } from '../types.ts';
 
 /** A name that stands so many lines away from an edit weighs half as much as one in the edit. */
-const HALVING_LINES = 8;
+const HALVING_LINES = 3;
 
 /** A changed method with its surroundings. Those are unknown for a recorded base. */
 export interface Edit extends ChangedMethod {
@@ -29,7 +30,7 @@ export function guardsOf(edits: readonly Edit[]): readonly Guard[] {
 
 /** The words of the edits and of the ways to them. The nearer a word stands to an edited line, the more it weighs. */
 export function cuesOf(edits: readonly Edit[]): Cues {
-  const ofGuards = guardsOf(edits).map(({ name, distance }) => [name, 2 / (2 + distance)] as const);
+  const ofGuards = guardsOf(edits).map(({ name, distance }) => [name, 1 / (2 + distance)] as const);
   const ofLines = edits.flatMap(({ lines, surroundings }) =>
     (surroundings?.mentions ?? []).flatMap(({ line, symbol, role }) => {
       const distance = Math.min(...lines.map(({ number }) => Math.abs(number - line)));
@@ -37,7 +38,7 @@ export function cuesOf(edits: readonly Edit[]): Cues {
       return role === 'lock' ? [] : [[memberOf(symbol), HALVING_LINES / (HALVING_LINES + distance)] as const];
     }),
   );
-  return cuesIn([...edits.map(({ method }) => [method.name, 1] as const), ...ofGuards, ...ofLines]);
+  return cuesIn([...edits.map(({ method }) => [method.name, 3 / 4] as const), ...ofGuards, ...ofLines]);
 }
 
 /** The callers of an edit that have probes, the nearest first. */
@@ -53,22 +54,35 @@ export function approachesTo(edit: Edit, methods: ReadonlyMap<string, readonly M
   });
 }
 
-/** The most that any edit of either build does. Where the code does not tell, that is to touch a lock. */
-export function concurrencyOf(edits: readonly Edit[]): Concurrency {
-  const roles = new Set(edits.flatMap((edit) => rolesIn(edit, edits)));
+/** The most that the edits of either build do. Where the code does not tell, that is to touch a lock. */
+export function concurrencyOf({ base, target }: Both<readonly Edit[]>): Concurrency {
+  // A deleted method has taken with it the work that its locks protected.
+  const kept = base.filter((edit) => edit.bordering !== undefined || edit.surroundings === undefined);
+  const roles = new Set([
+    ...kept.flatMap((edit) => rolesIn(edit, target)),
+    ...target.flatMap((edit) => rolesIn(edit, base)),
+  ]);
   return (['lock', 'state'] as const).find((role) => roles.has(role)) ?? 'nothing';
 }
 
-function rolesIn(edit: Edit, all: readonly Edit[]): readonly Mention['role'][] {
-  const { method, lines, surroundings } = edit;
+function rolesIn(edit: Edit, ofOtherBuild: readonly Edit[]): readonly Mention['role'][] {
+  const { method, surroundings } = edit;
+  if (surroundings === undefined) return ['lock'];
   // A declaration or a constructor may have replaced a concurrent container.
-  if (surroundings === undefined || method.name.endsWith('>')) return [surroundings === undefined ? 'lock' : 'state'];
-  const others = all.filter((each) => each !== edit && each.method.name === method.name).flatMap((each) => each.lines);
+  if (method.name.endsWith('>')) return ['state'];
+  const own = writtenLinesOf(edit);
+  const others = ofOtherBuild.filter((each) => each.method.name === method.name).flatMap(writtenLinesOf);
   // A line that has only moved may have left the region of any lock in its method.
-  const hasMoved = lines.some((line) => edit.bordering?.includes(line) !== true && others.some(isLike(line)));
+  const hasMoved = own.some((line) => line.call !== undefined && others.some(isLike(line)));
   return surroundings.mentions
-    .filter(({ line, role }) => (hasMoved && role === 'lock') || lines.some(({ number }) => number === line))
+    .filter(({ line, role }) => (hasMoved && role === 'lock') || own.some(({ number }) => number === line))
     .map(({ role }) => role);
+}
+
+/** A new way out of a `try` gets its own copy of the `finally` block, which mostly unlocks. Nobody has edited that. */
+function writtenLinesOf({ method, lines, bordering = [] }: Edit): readonly SourceLine[] {
+  const unchanged = method.lines.filter((line) => !lines.includes(line) || bordering.includes(line));
+  return lines.filter((line) => !unchanged.some((each) => each.number === line.number && isLike(line)(each)));
 }
 
 function isLike({ digest }: { readonly digest: number }): (other: { readonly digest: number }) => boolean {

@@ -31,8 +31,7 @@ export class ChangeCoverage implements Guide {
   readonly racing: readonly ChangedMethod[];
   /** Those in which that is less likely. */
   readonly nearby: readonly ChangedMethod[];
-  /** How likely the change is to open a race. */
-  readonly concurrency: Concurrency;
+  readonly #touches: Concurrency;
   readonly #edits: Both<Edits>;
 
   /** @param edits the changed methods of each build with their surroundings, where those are known */
@@ -40,10 +39,9 @@ export class ChangeCoverage implements Guide {
     this.#edits = { base: new Edits(base, edits.base), target: new Edits(target, edits.target) };
     this.changed = [...this.#edits.target.changed, ...this.#edits.base.changed];
     this.otherFiles = otherChangedFiles(target, base);
-    this.concurrency = this.otherFiles.length > 0 ? 'lock' : concurrencyOf([...edits.base, ...edits.target]);
-    const suspects = this.concurrency === 'nothing' ? [] : this.ofTarget;
-    this.racing = [...withUsersOfFields(suspects, target), ...writersFor(suspects, target)];
-    this.nearby = loopsAround(suspects, target);
+    this.#touches = this.otherFiles.length > 0 ? 'lock' : concurrencyOf(edits);
+    this.racing = [...withUsersOfFields(this.ofTarget, target), ...writersFor(this.ofTarget, target)];
+    this.nearby = loopsAround(this.ofTarget, target);
   }
 
   /** Notes what a run has hit on one build. */
@@ -83,6 +81,15 @@ export class ChangeCoverage implements Guide {
   /** The callers of the changed methods that have not run yet, the nearest first. */
   get approaches(): readonly ChangedMethod[] {
     return [...this.#edits.target.approaches, ...this.#edits.base.approaches];
+  }
+
+  /** How likely the change is to open a race. A condition that no order of steps has turned may be a guard against one. */
+  get concurrency(): Concurrency {
+    const hasOneWayCondition = (): boolean =>
+      [this.#edits.base, this.#edits.target].some((edits) =>
+        edits.coverage().some(({ untaken, neverRan }) => untaken.some((line) => !neverRan.includes(line))),
+      );
+    return this.#touches === 'nothing' && hasOneWayCondition() ? 'state' : this.#touches;
   }
 
   /** Whether a changed line of either build is still to be tried. */

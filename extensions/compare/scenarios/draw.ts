@@ -23,7 +23,7 @@ import { suites as allSuites } from '../../../properties/questions/index.ts';
 import type { Cues } from '../../simulation/scenarios/cues.ts';
 import type { Build } from '../traces/build.ts';
 import type { SearchOptions } from '../types.ts';
-import { withGuards } from './guards.ts';
+import { propertiesNamedBy, withGuards } from './guards.ts';
 import { seedsToward } from './seeds.ts';
 import { type ChangedCode, comparisonSources, GUARDED } from './sources.ts';
 import { withFlips, withShortIntervals } from './switches.ts';
@@ -96,7 +96,7 @@ export function scenariosFor(
     // With other sizes, a seed or a variation could miss the branch for which it was chosen.
     const maySkew = takesSkew && drawn.source !== 'aimed' && drawn.source !== 'variation';
     const sized = generateOnce(sizing, (random) => (maySkew && oneIn(random, 2) ? withUnequalTablets(cut) : cut));
-    const guards = guide?.guards?.() ?? [];
+    const guards = [...(guide?.guards?.() ?? []), ...propertiesNamedBy(guide?.cues?.() ?? new Map())];
     const periodic = [...codeOf(guide), ...guards.flatMap(({ kind, name }) => (kind === 'job' ? name : []))];
     const configured = generateOnce(flipping, (random) => {
       const guarded = withGuards(sized, guards, guardOdds[drawn.source === GUARDED ? 'guarded' : 'other'], random);

@@ -122,10 +122,13 @@ export class Edits {
     return this.#ran.size > 0 && entries.length >= TRIALS && !entries.includes(true);
   }
 
-  /** The edits that have a line which is still to be tried. */
+  /** The edits with only those lines that are still to be tried. */
   get open(): readonly Edit[] {
-    const names = new Set(this.coverage().flatMap((each) => (untriedIn(each).length > 0 ? each.method : [])));
-    return this.changed.filter(({ method }) => names.has(method.name));
+    const untried = new Map(this.coverage().map((each) => [each.method, untriedIn(each)]));
+    return this.changed.flatMap((edit) => {
+      const lines = edit.lines.filter(({ number }) => untried.get(edit.method.name)?.includes(number));
+      return lines.length > 0 ? { ...edit, lines } : [];
+    });
   }
 
   /** The callers of the edits that no run has entered, the nearest first. */

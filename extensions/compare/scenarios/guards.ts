@@ -5,6 +5,7 @@ import { oneIn, oneOf, type Random, shuffled } from '../../../engine/scenarios/r
 import { topicsOf } from '../../../engine/scenarios/swarm/topics.ts';
 import type { TableAction } from '../../../model/commands/unmodelled.ts';
 import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import { type Cues, stemsOf } from '../../simulation/scenarios/cues.ts';
 import { unmodelledSetting } from '../../simulation/scenarios/overlaps/overlap.ts';
 import { withCommandsAt } from './switches.ts';
 
@@ -31,6 +32,12 @@ const properties = new Map<string, (creation: CreateTable, random: Random) => Co
   ['bucket_size', acting('recreateRandom')],
 ]);
 
+/** The table properties that the code names at an edited line, although it reads them from elsewhere, as it does the group of a colocated table. */
+export function propertiesNamedBy(cues: Cues): readonly Guard[] {
+  const named = [...properties.keys()].filter((name) => stemsOf(name).every((stem) => cues.get(stem) === 1));
+  return named.map((name) => ({ kind: 'property', name, distance: 0 }));
+}
+
 /**
  * The scenario with some of these guards turned. The nearer a guard is to the change, the more often it is.
  * @param odds a guard in the changed method itself is turned in one of so many scenarios
@@ -49,7 +56,9 @@ export function withGuards(scenario: Scenario, guards: readonly Guard[], odds: n
 function withProperties(scenario: Scenario, guards: readonly Guard[], random: Random): Scenario {
   const creation = scenario.commands.find((command) => command.do === 'createTable');
   if (creation === undefined || scenario.topology.sharedData !== undefined) return scenario;
-  const commands = guards.flatMap(({ name }) => properties.get(name)?.(creation, random) ?? []);
+  const commands = [...new Set(guards.map(({ name }) => name))].flatMap(
+    (name) => properties.get(name)?.(creation, random) ?? [],
+  );
   return withCommandsAt(scenario, scenario.commands.indexOf(creation) + 1, commands);
 }
 

@@ -10,8 +10,8 @@ import type { Comparison, Trial } from './comparison.ts';
 const AIMED_RUNS = 5;
 /** And so many before the large cluster, which costs about as much as they do. */
 const RUNS_BEFORE_LARGE = 20;
-/** And so many before the fixtures that are not known to reach the change. */
-const RUNS_BEFORE_UNRELATED = 40;
+/** The fixtures that are not known to reach the change may have this last share of the time limit. */
+const SHARE_FOR_UNRELATED = 1 / 4;
 /** So many scenarios try an upgrade where nothing else is compared, and no option says how many. */
 const UPGRADE_RUNS = { replicas: 20, sharedData: 3 };
 
@@ -33,7 +33,7 @@ function* scenarios(comparison: Comparison): Trials {
   while (sides.live?.fixtures.hasRequired === true && !comparison.hasFoundEnough) yield* fixture(comparison);
   for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, never)) {
     if (number > (sides.runs ?? number)) return;
-    yield* fixturesBefore(comparison, number);
+    yield* fixturesDue(comparison);
     const run = yield* followedUp(comparison, () => runScenario(comparison, number));
     if (run !== undefined && !comparison.wasBrokenOff) yield* extras(comparison, number, run);
     if (comparison.scenarios > 0 && comparison.hasFoundEnough) return;
@@ -49,13 +49,14 @@ async function runScenario(comparison: Comparison, number: number): Promise<Run 
   return run;
 }
 
-/** A fixture that is not known to reach the change waits until the search has tried every changed line, and has varied that for a while. */
-function* fixturesBefore(comparison: Comparison, number: number): Trials {
-  const { sides, coverage } = comparison;
+/** A fixture that is not known to reach the change waits until the search has tried every changed line, and has had most of the time. */
+function* fixturesDue(comparison: Comparison): Trials {
+  const { sides, coverage, budget, options } = comparison;
   const hasRelated = (): boolean => sides.live?.fixtures.hasRelated === true;
   for (let taken = 0; taken < FIXTURES_AT_ONCE && hasRelated() && comparison.goesOn; taken += 1)
     yield* fixture(comparison);
-  if (!hasRelated() && number > RUNS_BEFORE_UNRELATED && coverage?.hasUntried === false) yield* fixtures(comparison, 1);
+  const isLate = !budget.hasTimeFor(SHARE_FOR_UNRELATED * (options.timeLimitMs ?? 0));
+  if (isLate && coverage?.hasUntried === false) yield* fixtures(comparison, FIXTURES_AT_ONCE);
 }
 
 function* fixtures(comparison: Comparison, most: number): Trials {

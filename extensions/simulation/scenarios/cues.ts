@@ -39,7 +39,7 @@ const synonyms = new Map(
 );
 
 /** Verbs and particles that many names have, whatever they are about. */
-const filler = new Set(['add', 'set', 'get', 'new', 'of', 'in', 'the', 'to', 'by', 'num', 'any', 'one', 'is']);
+const filler = new Set(['add', 'set', 'get', 'new', 'of', 'in', 'the', 'to', 'by', 'num', 'any', 'one', 'is', 'with']);
 
 /** The stems of the words in a name, such as `getQuorumNum`, `write_quorum` or `full clone`. */
 export function stemsOf(name: string): readonly string[] {

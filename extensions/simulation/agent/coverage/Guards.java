@@ -39,7 +39,7 @@ final class Guards {
         for (String method : methods) {
             Listing.appendRow(guards.rows, "method", method);
             guards.addGuardsOf(method);
-            Mentions.append(guards.rows, method);
+            Mentions.append(guards.rows, method, guards.graph);
         }
         return guards.rows.toString();
     }
@@ -67,7 +67,10 @@ final class Guards {
             }
         }
         for (String callee : graph.get(changed).callees) {
-            addReadings(callee, 1);
+            // The settings of locks say when to log a slow one, and decide nothing.
+            if (!Mentions.isOfLock(callee)) {
+                addReadings(callee, 1);
+            }
         }
     }
 

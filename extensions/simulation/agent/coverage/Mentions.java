@@ -1,6 +1,7 @@
 package tabletproof;
 
 import java.io.IOException;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -15,22 +16,23 @@ final class Mentions implements Opcodes {
     /** Setters and the journal change what other threads see. A copy of a container guards against their changes. */
     private static final Pattern SHARING =
             Pattern.compile(Hooks.OWN + ".*\\.(set|add|remove|delete|update|log)[A-Z].*|.*\\.(copyOf|clone)");
+    private static final int CALLEES_OF_A_SHORT_METHOD = 8;
 
     private Mentions() {}
 
-    static void append(StringBuilder rows, String name) throws IOException {
+    static void append(StringBuilder rows, String name, CallGraph graph) throws IOException {
         for (String type : Listing.types()) {
             if (name.startsWith(Digests.unnumbered(type) + ".")) {
                 for (MethodNode method : ClassFiles.parse(type).methods) {
                     if (name.equals(Digests.unnumbered(type + "." + method.name))) {
-                        append(rows, method);
+                        append(rows, method, graph);
                     }
                 }
             }
         }
     }
 
-    private static void append(StringBuilder rows, MethodNode method) {
+    private static void append(StringBuilder rows, MethodNode method, CallGraph graph) {
         boolean locksOnEntry = (method.access & ACC_SYNCHRONIZED) != 0;
         for (SourceLine line : SourceLine.allOf(method)) {
             if (locksOnEntry) {
@@ -42,9 +44,21 @@ final class Mentions implements Opcodes {
                 String role = symbol == null ? "" : roleOf(node, symbol);
                 if (symbol != null && (symbol.startsWith(Hooks.OWN) || !role.isEmpty())) {
                     Listing.appendRow(rows, "mention", line.number, symbol, role);
+                    appendBehind(rows, line, graph.get(symbol).callees);
                 }
             }
         }
+    }
+
+    /** A short method is often a condition with a name of its own, and what it calls says what that condition is about. */
+    private static void appendBehind(StringBuilder rows, SourceLine line, Set<String> callees) {
+        if (callees.size() <= CALLEES_OF_A_SHORT_METHOD) {
+            callees.forEach(callee -> Listing.appendRow(rows, "mention", line.number, callee, ""));
+        }
+    }
+
+    static boolean isOfLock(String symbol) {
+        return symbol.equals("synchronized") || LOCKING.matcher(symbol).matches();
     }
 
     private static String symbolOf(AbstractInsnNode node) {
@@ -57,7 +71,7 @@ final class Mentions implements Opcodes {
     }
 
     private static String roleOf(AbstractInsnNode node, String symbol) {
-        if (symbol.equals("synchronized") || LOCKING.matcher(symbol).matches()) {
+        if (isOfLock(symbol)) {
             return "lock";
         }
         if (node instanceof FieldInsnNode) {
