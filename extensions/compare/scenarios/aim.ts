@@ -79,10 +79,13 @@ function rolesIn(edit: Edit, ofOtherBuild: readonly Edit[]): readonly Mention['r
     .map(({ role }) => role);
 }
 
-/** A new way out of a `try` gets its own copy of the `finally` block, which mostly unlocks. Nobody has edited that. */
-function writtenLinesOf({ method, lines, bordering = [] }: Edit): readonly SourceLine[] {
-  const unchanged = method.lines.filter((line) => !lines.includes(line) || bordering.includes(line));
-  return lines.filter((line) => !unchanged.some((each) => each.number === line.number && isLike(line)(each)));
+/** The lines of an edit that somebody has written. A new way out of a `try` gets its own copy of the `finally` block, which is none of them. */
+export function writtenLinesOf({ method, lines, bordering = [] }: ChangedMethod): readonly SourceLine[] {
+  const unchanged = method.lines.filter((line) => !lines.includes(line));
+  const isCopy = ({ number, call }: SourceLine): boolean =>
+    call !== undefined &&
+    unchanged.some((each) => each.number === number && memberOf(each.call ?? '') === memberOf(call));
+  return lines.filter((line) => !bordering.includes(line) && !isCopy(line));
 }
 
 function isLike({ digest }: { readonly digest: number }): (other: { readonly digest: number }) => boolean {

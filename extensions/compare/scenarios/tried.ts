@@ -3,7 +3,7 @@
 import type { ChangedMethod, SourceLine } from '../../../adapters/adapter.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { MethodCoverage } from '../types.ts';
-import { type Edit, guardsOf } from './aim.ts';
+import { type Edit, guardsOf, writtenLinesOf } from './aim.ts';
 
 /** So many guards of each kind are kept for the report. */
 const MOST_GUARDS = 3;
@@ -57,7 +57,7 @@ export function untriedIn({ lines, neverRan, untaken, empty = [] }: Omit<MethodC
 }
 
 function editedLinesOf(changed: ChangedMethod): readonly SourceLine[] {
-  return withoutRethrows(changed).filter((line) => changed.bordering?.includes(line) !== true);
+  return withoutRethrows({ ...changed, lines: writtenLinesOf(changed) });
 }
 
 /** The compiler copies a `finally` block for exceptions, and gives their rethrow the line of its closing brace. Nobody has written that. */

@@ -68,10 +68,12 @@ test('the statements, jobs, settings and properties on the way to a method are r
             synchronized (this) { ends++; }
         }
       }
+      class Other extends Rollup {}
       class Handler extends LeaderDaemon {
         Job job;
+        Other heir;
         void runOneCycle() { if (Config.most_jobs > Config.port) job.end(); }
-        void cancel(com.starrocks.sql.ast.CancelStmt statement) { Runnable work = () -> job.end(); work.run(); }
+        void cancel(com.starrocks.sql.ast.CancelStmt statement) { Runnable work = () -> heir.end(); work.run(); }
         boolean other() { return Config.unrelated; }
       }`,
   });

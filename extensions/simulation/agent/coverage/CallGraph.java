@@ -2,6 +2,8 @@ package tabletproof;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +31,7 @@ final class CallGraph implements Opcodes {
         final Set<String> reads = new TreeSet<>();
         /** The classes of its parameters. */
         final Set<String> parameters = new TreeSet<>();
+        boolean isDeclared;
     }
 
     CallGraph() throws IOException {
@@ -36,6 +39,24 @@ final class CallGraph implements Opcodes {
             if (type.startsWith(Hooks.OWN) && !Frontend.startsWithAny(type.substring(Hooks.OWN.length()), GENERATED)) {
                 ClassReader file = ClassFiles.reader(Listing.read(type));
                 file.accept(new Reader(type), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            }
+        }
+        for (String method : List.copyOf(nodes.keySet())) {
+            if (!get(method).isDeclared) {
+                inherit(method);
+            }
+        }
+    }
+
+    /** A call names the class of its receiver, which may only inherit the method. */
+    private void inherit(String method) {
+        int dot = method.indexOf('.');
+        for (String ancestor : ancestorsOf(method.substring(0, dot))) {
+            Node declared = get(ancestor + method.substring(dot));
+            if (declared.isDeclared) {
+                declared.callers.addAll(get(method).callers);
+                nodes.put(method, declared);
+                return;
             }
         }
     }
@@ -55,10 +76,10 @@ final class CallGraph implements Opcodes {
         return callers.isEmpty() && method.matches(".*\\.(run|call|exec)") ? get(type + ".<init>").callers : callers;
     }
 
+    /** The nearest come first. */
     Set<String> ancestorsOf(String type) {
-        Set<String> ancestors = new TreeSet<>();
+        Set<String> ancestors = new LinkedHashSet<>(parents.getOrDefault(type, Set.of()));
         for (String parent : parents.getOrDefault(type, Set.of())) {
-            ancestors.add(parent);
             ancestors.addAll(ancestorsOf(parent));
         }
         return ancestors;
@@ -102,6 +123,7 @@ final class CallGraph implements Opcodes {
         @Override
         public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
             String method = Digests.unnumbered(type + "." + name);
+            node(method).isDeclared = true;
             for (Type parameter : Type.getArgumentTypes(descriptor)) {
                 node(method).parameters.add(parameter.getInternalName());
             }

@@ -67,10 +67,7 @@ final class Guards {
             }
         }
         for (String callee : graph.get(changed).callees) {
-            // The settings of locks say when to log a slow one, and decide nothing.
-            if (!Mentions.isOfLock(callee)) {
-                addReadings(callee, 1);
-            }
+            addReadings(callee, 1);
         }
     }
 
@@ -117,6 +114,10 @@ final class Guards {
     }
 
     private Set<String> readingsOf(String method, int depth) {
+        // The settings of locks say when to log a slow one, and decide nothing.
+        if (Mentions.isOfLock(method)) {
+            return Set.of();
+        }
         Set<String> fields = new TreeSet<>(graph.get(method).reads);
         for (String callee : depth == 0 ? Set.<String>of() : graph.get(method).callees) {
             if (graph.get(callee).callees.size() <= ACCESSOR_CALLEES) {

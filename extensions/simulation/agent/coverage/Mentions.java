@@ -16,7 +16,7 @@ final class Mentions implements Opcodes {
     /** Setters and the journal change what other threads see. A copy of a container guards against their changes. */
     private static final Pattern SHARING =
             Pattern.compile(Hooks.OWN + ".*\\.(set|add|remove|delete|update|log)[A-Z].*|.*\\.(copyOf|clone)");
-    private static final int CALLEES_OF_A_SHORT_METHOD = 8;
+    private static final int CALLEES_OF_A_SHORT_METHOD = 12;
 
     private Mentions() {}
 
@@ -44,7 +44,7 @@ final class Mentions implements Opcodes {
                 String role = symbol == null ? "" : roleOf(node, symbol);
                 if (symbol != null && (symbol.startsWith(Hooks.OWN) || !role.isEmpty())) {
                     Listing.appendRow(rows, "mention", line.number, symbol, role);
-                    appendBehind(rows, line, graph.get(symbol).callees);
+                    appendBehind(rows, line, role.equals("lock") ? Set.of() : graph.get(symbol).callees);
                 }
             }
         }
