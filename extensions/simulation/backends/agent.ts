@@ -13,6 +13,7 @@ import { alter } from './alter.ts';
 import { wait } from './clock.ts';
 import { clone } from './clone.ts';
 import { alterMetadata, rewrite } from './computeNodes/alter.ts';
+import { notingMisses } from './computeNodes/misses.ts';
 import type { Worker } from './computeNodes/worker.ts';
 import type { Life } from './machine.ts';
 import { changeMedium } from './migration.ts';
@@ -190,7 +191,7 @@ export class Agent {
   async #alterInStore(worker: Worker, request: AlterRequest): Promise<TaskResult> {
     const { machine, signal } = this.#life;
     await machine.switches.outwait('alters stall', [], signal);
-    await rewrite(worker, request);
+    await notingMisses(worker, request.tabletId, () => rewrite(worker, request));
     await machine.switches.outwait('alter answers stall', [], signal);
     return {};
   }

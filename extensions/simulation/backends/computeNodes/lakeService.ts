@@ -2,12 +2,13 @@ import type { Order } from '../../../../adapters/adapter.ts';
 import { statusCodes } from '../../wire/messages/common.ts';
 import * as Lake from '../../wire/messages/lake.ts';
 import type { Listeners } from '../machine.ts';
-import { given, NotOffered, Refusal, refusalOf } from '../refusal.ts';
+import { given, NotOffered, refusalOf } from '../refusal.ts';
 import { ROW_BYTES } from '../tablet.ts';
 import { keepLog } from './alter.ts';
 import { deleteTablets } from './deletion.ts';
 import { vacuumFully } from './fullVacuum.ts';
 import { abort, compact } from './load.ts';
+import { notingMisses } from './misses.ts';
 import { logName } from './names.ts';
 import { publish, storeBundle, type Unstored } from './publish.ts';
 import type { LakeTablet } from './tablet.ts';
@@ -76,7 +77,7 @@ export class LakeService {
   #publish(request: Lake.PublishRequest, unstored: Unstored[] = []): Promise<Ended> {
     return this.#each(request.tabletIds, async (tablet) => {
       await this.#worker.turnToPublish(request.timeoutMs ?? PUBLISH_MS);
-      const version = await this.#publishing(tablet, () => publish(tablet, request));
+      const version = await notingMisses(this.#worker, tablet.id, () => publish(tablet, request));
       if (version !== undefined) unstored.push(version);
     });
   }
@@ -94,20 +95,12 @@ export class LakeService {
     versions: readonly number[],
   ): Promise<Buffer> {
     const { failed } = await this.#each(ids, (tablet) =>
-      this.#publishing(tablet, async () => {
+      notingMisses(this.#worker, tablet.id, async () => {
         for (const [nth, transaction] of transactions.entries())
           await keepLog(tablet, transaction, given(versions[nth], 'a version for each transaction'));
       }),
     );
     return Lake.publishLogResponse.encode({ failed });
-  }
-
-  /** The frontend shows nowhere why a publication fails, and only tries it again. So the node tells what it has missed. */
-  #publishing<T>({ id }: LakeTablet, work: () => Promise<T>): Promise<T> {
-    return work().catch((error: unknown) => {
-      if (error instanceof Refusal && error.code === statusCodes.notFound) this.#worker.noteMiss(id, error.message);
-      throw error;
-    });
   }
 
   #compact(body: Buffer): Promise<Ended> {

@@ -17,7 +17,7 @@ export interface Protocols {
   readonly bucket: typeof s3Bucket;
   /** Where publications wait; without it they never do. */
   readonly publications?: Pick<PublicationQueue, 'turn'>;
-  /** Hears of each publication that has failed because an object is not there. */
+  /** Hears of each rewrite or publication that has failed because an object is not there. */
   readonly onMiss?: (tabletId: number, message: string) => void;
 }
 
@@ -71,7 +71,7 @@ export class Worker {
       throw new Refusal(`the publication has not begun within ${timeoutMs} ms`, statusCodes.timeout);
   }
 
-  /** Tells that a publication for a tablet has not found an object. */
+  /** Tells that a rewrite or a publication for a tablet has not found an object. */
   noteMiss(tabletId: number, message: string): void {
     this.#protocols.onMiss?.(tabletId, message);
   }

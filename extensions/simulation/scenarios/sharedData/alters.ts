@@ -5,7 +5,7 @@ import type { WalkOptions } from '../../../../engine/scenarios/walking/plan.ts';
 import * as Script from '../../../../model/commands/script.ts';
 import type { Unmodelled } from '../../../../model/commands/unmodelled.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
-import { type Alteration, type Stall, stalls } from '../../sharedData/stepped/alters.ts';
+import type { Alteration, Stall } from '../../sharedData/stepped/alters.ts';
 import { hasFullVacuum } from './fullVacuum.ts';
 import { tableNamed } from './steppedGarbage.ts';
 
@@ -26,13 +26,14 @@ const fullVacuums = [
   setting('lake_fullvacuum_meta_expired_seconds', 0),
   Script.fullVacuumOn,
 ];
-/** Where the jobs stay for a while. */
-const holds = [...stalls, 'publication'] as const;
+/** Where the jobs stay for a while. The second scenario has no snapshots, so only a job keeps the version that it has yet to read. */
+const holds = ['stallAlterAnswers', 'stallAlters', 'publication'] as const;
 
 /** Draws the commands of one scenario. */
 class Writer {
   readonly #nodes: readonly string[];
   readonly #random: Random;
+  readonly #withView = new Set<string | undefined>();
   #loads = 0;
 
   constructor(nodes: readonly string[], random: Random) {
@@ -54,6 +55,7 @@ class Writer {
   /** Jobs on all tables, which stay at one place while loads go on, the frontend cleans up, and one thing happens to it or to a table. */
   round(hold: (typeof holds)[number], kinds: readonly Alteration[], first: number): Command[] {
     const begun = tables.map((table, nth) => onTable(inTurn(kinds, first + nth), table));
+    for (const { action, table } of begun) if (action === 'addSyncView') this.#withView.add(table);
     const [held, released] =
       hold === 'publication'
         ? [[publications(true)], [publications(false)]]
@@ -78,7 +80,8 @@ class Writer {
       [],
       [crashFrontend, restartFrontend],
       [onTable('cancelAlter', table)],
-      [drop, untilCleaned, { do: 'recoverTable', table }],
+      // If an image was made meanwhile, a recovered view would differ between the leader and a follower.
+      this.#withView.has(table) ? [drop] : [drop, untilCleaned, { do: 'recoverTable', table }],
       [{ ...drop, force: true }],
     ]);
   }

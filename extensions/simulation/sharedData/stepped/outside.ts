@@ -39,7 +39,7 @@ export class Outside {
   readonly faults = new StoreFaults();
   /** The requests to the nodes, until it is taken out. */
   readonly orders: Order[] = [];
-  /** What publications have not found, by tablet, until it is taken out. */
+  /** What rewrites and publications have not found, by tablet, until it is taken out. */
   readonly misses = new Map<number, string>();
   readonly properties = properties;
   /** Awaited before the frontend gets a file. */

@@ -72,7 +72,7 @@ export class DeletionCheck {
     for (const { table, isShadow, lack = '', miss } of tablets) {
       const hasJob = jobs.some((job) => job.table === table && !ended.includes(job.state));
       if (GONE.test(lack) && (hasJob || !isShadow)) this.#report(isShadow ? 'a job' : 'a table', table, lack);
-      if (miss !== undefined && hasJob) this.#report('a job', table, `a publication fails: ${miss}`);
+      if (miss !== undefined && hasJob) this.#report('a job', table, `a node cannot do its work: ${miss}`);
     }
   }
 

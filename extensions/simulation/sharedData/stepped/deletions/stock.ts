@@ -17,7 +17,7 @@ export interface StockedTablet {
   readonly keys: readonly string[];
   /** Why a node does not find its shard or one of those objects. */
   readonly lack?: string | undefined;
-  /** What a publication for it has not found since the stock was last taken. */
+  /** What a rewrite or a publication for it has not found since the stock was last taken. */
   readonly miss?: string | undefined;
 }
 
