@@ -17,7 +17,7 @@ import { simulationSources } from './sources.ts';
 const digests = {
   1: { replicas: 'ab3a76599f7d7d0a', sharedData: 'ac74189cac851e1b' },
   2: { replicas: 'e89612fecfbb2545', sharedData: 'ac74189cac851e1b' },
-  3: { replicas: 'e89612fecfbb2545', sharedData: '2bf99b59a75f3c92' },
+  3: { replicas: 'e89612fecfbb2545', sharedData: '736407e4c6f34d54' },
 };
 
 const modes = {

@@ -33,6 +33,7 @@ const holds = ['stallAlterAnswers', 'stallAlters', 'publication'] as const;
 class Writer {
   readonly #nodes: readonly string[];
   readonly #random: Random;
+  /** A schema change or a recovery of these tables would leave the leader and a follower with different expressions for the view. */
   readonly #withView = new Set<string | undefined>();
   #loads = 0;
 
@@ -54,7 +55,9 @@ class Writer {
 
   /** Jobs on all tables, which stay at one place while loads go on, the frontend cleans up, and one thing happens to it or to a table. */
   round(hold: (typeof holds)[number], kinds: readonly Alteration[], first: number): Command[] {
-    const begun = tables.map((table, nth) => onTable(inTurn(kinds, first + nth), table));
+    const begun = tables.flatMap((table, nth) =>
+      this.#withView.has(table) ? [] : [onTable(inTurn(kinds, first + nth), table)],
+    );
     for (const { action, table } of begun) if (action === 'addSyncView') this.#withView.add(table);
     const [held, released] =
       hold === 'publication'
@@ -80,7 +83,6 @@ class Writer {
       [],
       [crashFrontend, restartFrontend],
       [onTable('cancelAlter', table)],
-      // If an image was made meanwhile, a recovered view would differ between the leader and a follower.
       this.#withView.has(table) ? [drop] : [drop, untilCleaned, { do: 'recoverTable', table }],
       [{ ...drop, force: true }],
     ]);
