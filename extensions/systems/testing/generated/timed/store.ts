@@ -75,7 +75,11 @@ class TimedStore implements Machines, Insight {
     if (!this.design.showsRoles || shard === undefined) return () => this.takesWrites;
     const { shipments } = shard;
     const log = shard.logOn(shard.leader);
-    const hasCaughtUp = (node: string): boolean => shard.shipments > shipments || continues(shard.logOn(node), log);
+    // A leader that has crashed may hold less than its followers, one of which is then elected with the longer log.
+    const logs = this.nodes.map((node) => shard.logOn(node));
+    const owed = () => [log, ...logs.filter((each) => continues(shard.logOn(shard.leader), each))];
+    const hasCaughtUp = (node: string): boolean =>
+      shard.shipments > shipments || owed().every((each) => continues(shard.logOn(node), each));
     return () => this.takesWrites && this.nodes.every((node) => this.runs(node) && hasCaughtUp(node));
   }
 
