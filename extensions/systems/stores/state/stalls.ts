@@ -175,7 +175,9 @@ export class Stalls implements View {
     const to = this.#now;
     if (from !== undefined) {
       const marginMs = this.#marginMs;
-      const untilMs = to.atMs - sentMs > marginMs ? to.atMs - marginMs : this.#lastSentBefore(sentMs - marginMs);
+      // Healthy writes differ in how long they take, so one that is only a little late has not been held.
+      const wasHeld = to.atMs - sentMs > Math.max(marginMs, durations.table.precisionMs(0));
+      const untilMs = wasHeld ? to.atMs - marginMs : this.#lastSentBefore(sentMs - marginMs);
       this.ended = {
         from,
         to,

@@ -94,7 +94,8 @@ function aimedIn(rounds: readonly Round[]): number {
 function isSettledByFew(rounds: readonly Round[], last: Round): boolean {
   const hasHit = ({ writes, hasStalled }: Round): boolean => writes > 0 || hasStalled;
   if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return countOf(rounds, hasHit) > 2;
-  if (rounds.length > 1) return true;
+  // Where roles are unknown, a further round may miss the node that now leads, and then confirms nothing.
+  if (rounds.length > 1) return !rounds.some(({ losesOlder }) => losesOlder) || countOf(rounds, hasHit) > 1;
   const isInDoubt = last.losesOlder || last.spanMs <= durations.table.precisionMs(0) || last.lostMs > 0;
   if (last.writes > 0 && isInDoubt) return false;
   return last.tookMs > durations.table.quickRoundMs;
