@@ -92,3 +92,9 @@ test('the known loss after a second job does not excuse one after the first', ()
     'several jobs',
   ]);
 });
+
+test('a job that no view lists counts among the jobs of its table', () => {
+  const command: Command = { do: 'unmodelled', action: 'switchFileBundling', table: 't1' };
+  const [loss] = found(...snapshotted, { command, listed: ['s1'], jobs: [job('FINISHED')], ...holding('new') });
+  expect(loss?.facts?.after).toBe('several jobs');
+});

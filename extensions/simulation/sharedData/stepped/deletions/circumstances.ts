@@ -16,6 +16,7 @@ const objectKinds = [
 /** What has happened in a scenario that tells the causes of a loss apart, so that a known bug excuses no other. */
 export class Circumstances {
   #vacuumsFully = false;
+  #unlistedJobs = 0;
   readonly #withDroppedRollup = new Set<string | undefined>();
   /** The tables with a job that has waited for its publication while a snapshot was made. */
   readonly #withLatePublication = new Set<string>();
@@ -26,13 +27,16 @@ export class Circumstances {
   noteCommand(command: Command): void {
     if (command.do === 'setConfig' && command.name === fullVacuumOn.name)
       this.#vacuumsFully ||= command.value === fullVacuumOn.value;
-    if (command.do === 'unmodelled' && command.action === 'dropRollup') this.#withDroppedRollup.add(command.table);
+    if (command.do !== 'unmodelled') return;
+    if (command.action === 'dropRollup') this.#withDroppedRollup.add(command.table);
+    // No view lists a job that alters only metadata, so its command stands for it.
+    if (command.action === 'switchFileBundling') this.#noteJob(command.table ?? '', `unlisted ${this.#unlistedJobs++}`);
   }
 
   /** Learns of the jobs after a command, and whether a snapshot was made during it. */
   noteJobs(jobs: readonly StockedJob[], hasNewSnapshot: boolean): void {
     for (const { id, table, state } of jobs) {
-      this.#jobs.set(table, (this.#jobs.get(table) ?? new Set()).add(id));
+      this.#noteJob(table, id);
       if (hasNewSnapshot && state === 'FINISHED_REWRITING') this.#withLatePublication.add(table);
     }
   }
@@ -44,6 +48,10 @@ export class Circumstances {
       fullVacuum: this.#vacuumsFully,
       ...(victim === 'the kept snapshot' ? { after: this.#pastOf(table) } : { lost }),
     };
+  }
+
+  #noteJob(table: string, id: string): void {
+    this.#jobs.set(table, (this.#jobs.get(table) ?? new Set()).add(id));
   }
 
   #pastOf(table: string): string {
