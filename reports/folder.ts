@@ -4,13 +4,13 @@ import { jsonText } from '../fixtures/write.ts';
 import { changesFileName } from './cases/changes.ts';
 import { historyPath, statesFolder } from './cases/histories.ts';
 import { caseOf, counterexampleFiles } from './counterexample.ts';
-import { disagreementFiles, disagreementPath } from './disagreements.ts';
 import { beginRun, earlierFindings } from './earlier.ts';
 import { type Findings, findingsOf } from './findings.ts';
 import { logNames, noteEarlierLogs, ownLogs } from './logs.ts';
 import { reportMarkdown } from './markdown.ts';
 import { type NamedTarget, namedByAdapter } from './namedTarget.ts';
 import { type Report, reportOf } from './report.ts';
+import { disagreementFiles, disagreementPath } from './stepped/disagreements.ts';
 import { unconfirmedPath } from './unconfirmed.ts';
 
 /** The recorded run within a report. */

@@ -9,8 +9,8 @@ import {
 import { grouped } from '../model/util/lists.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
-import { disagreementFolder } from './disagreements.ts';
 import type { Findings } from './findings.ts';
+import { disagreementFolder } from './stepped/disagreements.ts';
 import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
 import { version } from './version.ts';

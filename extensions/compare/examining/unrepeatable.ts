@@ -1,5 +1,5 @@
 import { commandOf, type Disagreement, type DisagreementError, UnreliableError } from '../../../adapters/adapter.ts';
-import { disagreementFolder } from '../../../reports/disagreements.ts';
+import { disagreementFolder } from '../../../reports/stepped/disagreements.ts';
 import { counted } from '../../../reports/text.ts';
 
 /** From so many on, and in more than this share of the runs, a change could hide among them. */

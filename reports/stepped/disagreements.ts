@@ -1,8 +1,8 @@
 /** What a report keeps of a scenario in which a build has differed from itself. */
 
-import { commandOf, type Disagreement } from '../adapters/adapter.ts';
-import type { Fixture } from '../fixtures/documents.ts';
-import { jsonText } from '../fixtures/write.ts';
+import { commandOf, type Disagreement } from '../../adapters/adapter.ts';
+import type { Fixture } from '../../fixtures/documents.ts';
+import { jsonText } from '../../fixtures/write.ts';
 
 /** The paths of these files within a report. */
 export const disagreementPath = /^unrepeatable\/\d+\/(fixture|answers)\.json$/;

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { DisagreementError } from '../adapters/adapter.ts';
-import { tempFolder } from '../adapters/testing/cleanup.ts';
-import { inspectedAdapter } from '../adapters/testing/inspected.ts';
-import { runCampaign } from '../engine/index.ts';
-import { testScenario } from '../engine/testing/index.ts';
-import { readFixture } from '../fixtures/read.ts';
-import { profiles } from '../model/profile.ts';
-import { incidentProperties } from '../properties/incidents.ts';
-import { writeReport } from './folder.ts';
-import { warningsOf } from './summary.ts';
+import { DisagreementError } from '../../adapters/adapter.ts';
+import { tempFolder } from '../../adapters/testing/cleanup.ts';
+import { inspectedAdapter } from '../../adapters/testing/inspected.ts';
+import { runCampaign } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
+import { readFixture } from '../../fixtures/read.ts';
+import { profiles } from '../../model/profile.ts';
+import { incidentProperties } from '../../properties/incidents.ts';
+import { writeReport } from '../folder.ts';
+import { warningsOf } from '../summary.ts';
 
 test('a campaign that ends because its target differs from itself keeps the scenario and both answers', async () => {
   const scenario = testScenario([{ do: 'heal' }]);
