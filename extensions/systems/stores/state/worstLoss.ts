@@ -22,6 +22,8 @@ const HEADROOM = 1.25;
  * only once in 256 times all into its first half.
  */
 const MOST_AIMED = 8;
+/** Two rounds show when the store saves, and one more aims at each kind of timer. */
+const ROUNDS_WITH_BOTH_AIMS = 4;
 
 /** One try of a fault. All times are those of the history. */
 export interface Round {
@@ -93,7 +95,7 @@ function aimedIn(rounds: readonly Round[]): number {
 /** A round that has lost little may have come just after a save. So may one that has lost nothing, which is repeated only if that is quick. */
 function isSettledByFew(rounds: readonly Round[], last: Round): boolean {
   const hasHit = ({ writes, hasStalled }: Round): boolean => writes > 0 || hasStalled;
-  if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return countOf(rounds, hasHit) > 2;
+  if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return countOf(rounds, hasHit) >= ROUNDS_WITH_BOTH_AIMS;
   // Where roles are unknown, a further round may miss the node that now leads, and then confirms nothing.
   if (rounds.length > 1) return !rounds.some(({ losesOlder }) => losesOlder) || countOf(rounds, hasHit) > 1;
   const isInDoubt = last.losesOlder || last.spanMs <= durations.table.precisionMs(0) || last.lostMs > 0;
