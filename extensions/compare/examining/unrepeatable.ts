@@ -1,5 +1,4 @@
-import { commandOf, type Disagreement, type DisagreementError, UnreliableError } from '../../../adapters/adapter.ts';
-import { disagreementFolder } from '../../../reports/stepped/disagreements.ts';
+import { type Disagreement, type DisagreementError, UnreliableError } from '../../../adapters/adapter.ts';
 import { counted } from '../../../reports/text.ts';
 
 /** From so many on, and in more than this share of the runs, a change could hide among them. */
@@ -29,13 +28,4 @@ export class Unrepeatable {
   #reason(runs: number): string {
     return `${this.all.length} of ${counted(Math.max(runs, this.all.length), 'scenario')} could not be repeated, which is too many to conclude anything. In the last one, ${this.#lastMessage}`;
   }
-}
-
-/** One sentence for each, with its place in the report. */
-export function unrepeatableLines(all: readonly Disagreement[] = []): string[] {
-  return all.map((each, nth) => {
-    const [{ target = 'a build', step, answers }, command] = [each, commandOf(each)];
-    const when = command === undefined ? 'at its start' : `after step ${step} (${command.do})`;
-    return `a scenario was left out, because two runs of ${target} disagree on ${answers[0]?.about} ${when}; the report keeps it with both answers in ${disagreementFolder(nth)}`;
-  });
 }

@@ -1,5 +1,6 @@
+import { commandOf, type Disagreement } from '../../../adapters/adapter.ts';
+import { disagreementFolder } from '../../../reports/stepped/disagreements.ts';
 import { counted } from '../../../reports/text.ts';
-import { unrepeatableLines } from '../examining/unrepeatable.ts';
 import { type ComparisonResult, isUnchecked } from '../index.ts';
 import { codeLines, codeShare, untriedLines } from './code.ts';
 
@@ -58,4 +59,13 @@ export function scopeLines(result: ComparisonResult): string[] {
     ...unrepeatableLines(result.unrepeatable),
     ...result.remarks,
   ].filter((line) => line !== false);
+}
+
+/** One sentence for each scenario in which a build has differed from itself, with its place in the report. */
+function unrepeatableLines(all: readonly Disagreement[] = []): string[] {
+  return all.map((each, nth) => {
+    const [{ target = 'a build', step, answers }, command] = [each, commandOf(each)];
+    const when = command === undefined ? 'at its start' : `after step ${step} (${command.do})`;
+    return `a scenario was left out, because two runs of ${target} disagree on ${answers[0]?.about} ${when}; the report keeps it with both answers in ${disagreementFolder(nth)}`;
+  });
 }

@@ -12,11 +12,11 @@ import { loopsAround, writersFor } from '../../../engine/scenarios/pauses/neighb
 import { withUsersOfFields } from '../../../engine/scenarios/pauses/windows.ts';
 import type { Cues } from '../../simulation/scenarios/cues.ts';
 import { EVERY_STATEMENT } from '../../simulation/scenarios/everyStatement.ts';
+import { untriedIn } from '../results/untried.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
 import { type Concurrency, concurrencyOf, cuesOf, type Edit, guardsOf } from './aim.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
-import { untriedIn } from './tried.ts';
 
 /** Changed files get probes on demand, unless there are more than in any pull request. */
 const MOST_FILES = 200;

@@ -8,10 +8,11 @@
 import type { ChangedMethod, Code, Hits } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { grouped } from '../../../model/util/lists.ts';
+import { untriedIn } from '../results/untried.ts';
 import type { MethodCoverage } from '../types.ts';
 import { type Approach, approachesTo, type Edit } from './aim.ts';
 import type { Drawn } from './draw.ts';
-import { coverageOf, probesOf, untriedIn } from './tried.ts';
+import { coverageOf, probesOf } from './tried.ts';
 
 /** After fewer runs all code still looks rare. */
 const UNSTEERED_RUNS = 4;
