@@ -38,3 +38,32 @@ test.runIf(process.env.TABLETPROOF_TEST_ENGINE)(
     expect([readFileSync(file, 'utf8'), readFileSync(safer, 'utf8')]).toEqual([FILE, text]);
   },
 );
+
+const FILE_WITH_SCRIPT = `
+services:
+  db:
+    image: valkey/valkey:9
+    command: sh /start.sh
+    configs: [{ source: start, target: /start.sh }]
+    volumes: [/data]
+configs:
+  start: { content: "exec valkey-server --protected-mode no --save ''" }
+x-tabletproof: { client: redis, nodes: [db], settleMs: 5000 }`;
+
+test.runIf(process.env.TABLETPROOF_TEST_ENGINE)(
+  'the report says which change the file to merge lacks',
+  { timeout: 600_000 },
+  async () => {
+    const folder = tempFolder();
+    const file = join(folder, 'compose.yaml');
+    writeFileSync(file, FILE_WITH_SCRIPT);
+    const options = ['--scenario', 'all nodes crash under load', '--bail', '--out', join(folder, 'report')];
+
+    const { code, out } = await tabletproof(['certify', '--target', `system:${file}`, ...options]);
+    expect([code, out.replace(/\s+/g, ' ')]).toEqual([
+      1,
+      expect.stringContaining('safer.yaml lacks appendonly yes, appendfsync always, so make that change by hand.'),
+    ]);
+    expect(readFileSync(join(folder, 'report', 'safer.yaml'), 'utf8')).not.toContain('appendonly');
+  },
+);

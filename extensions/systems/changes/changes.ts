@@ -34,6 +34,10 @@ function instructionFor(site: Site, proposal: Proposal): string {
   return `${setting}, in the script or the configuration file with which the server is started; a merged file cannot add it`;
 }
 
+function cautionsOf(proposals: readonly Proposal[]): readonly string[] {
+  return [...new Set(proposals.flatMap(({ caution }) => caution ?? []))];
+}
+
 function oneForEachScenario(harms: readonly Harm[]): readonly Harm[] {
   return distinctBy(harms, (harm) => harm.name ?? harm);
 }
@@ -150,10 +154,10 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
   );
   const rest = open.filter((harm) => untriedFor(harm).length === 0);
   const merged = proposals.filter((each) => isMergeable(site, each));
+  const byHand = proposals.filter((each) => !merged.includes(each));
   const comment = merged.map(
     (each) => `${outcome.accepted.includes(each) ? 'Tried' : 'Untried'}: ${instructionFor(site, each)}`,
   );
-  const cautions = [...new Set(proposals.flatMap(({ caution }) => caution ?? []))];
   return {
     proposed,
     trial,
@@ -161,10 +165,13 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
       ...remarksOnTrial(outcome),
       ...remarksOnRest(site, rest, outcome),
       ...budgetRemarks(rest.flatMap(({ row }) => row ?? [])),
-      ...cautions,
+      ...cautionsOf(proposals),
+      ...(merged.length > 0
+        ? byHand.map(({ title }) => `${options.fileName} lacks ${title}, so make that change by hand.`)
+        : []),
     ],
     ...(merged.length > 0 && {
-      file: { name: options.fileName, text: saferFile(site, merged, [...comment, ...cautions]) },
+      file: { name: options.fileName, text: saferFile(site, merged, [...comment, ...cautionsOf(merged)]) },
     }),
   };
 }
