@@ -86,8 +86,10 @@ function remarksOnRest(site: Site, rest: readonly Harm[], { stayed }: Outcome): 
   const whens = (some: readonly Harm[]): string => listed([...new Set(some.map(({ when }) => when))]);
   const hopeless = rest.filter(isOfFailover);
   const unknown = rest.filter((harm) => !isOfFailover(harm) && !stayed.has(harm));
-  const inVain = [...stayed].map(
-    ([{ when }, { proposals, problem }]) => `${titleOf(proposals)} did not help ${when}: ${problem}.`,
+  const inVain = [...stayed].map(([{ when }, { proposals, problem }]) =>
+    problem.isAnotherViolation
+      ? `${titleOf(proposals)} showed no loss ${when}, but its trial ended on another violation: ${problem.text}.`
+      : `${titleOf(proposals)} did not help ${when}: ${problem.text}.`,
   );
   return [
     ...(hopeless.length > 0 ? [`No setting ends the loss ${whens(hopeless)}: ${failoverLoses}.`] : []),
@@ -141,10 +143,13 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
   const { outcome, trial } = options.mayTry ? await tryOut(site, harms, mergeable, options) : { outcome: NOT_TRIED };
 
   const open = harms.filter((harm) => !outcome.ended.includes(harm));
-  const untriedFor = (harm: Harm): readonly Proposal[] =>
-    proposalsFor(harm)
-      .filter((each) => !outcome.stayed.has(harm) || !isMergeable(site, each))
+  const untriedFor = (harm: Harm): readonly Proposal[] => {
+    const last = outcome.stayed.get(harm);
+    if (last?.problem.isAnotherViolation) return last.proposals;
+    return proposalsFor(harm)
+      .filter((each) => last === undefined || !isMergeable(site, each))
       .slice(0, 1);
+  };
   const ofContainers = [missingVolumes(site), needsRestarts(record) && restartPolicies(site)].flatMap(
     (each) => each || [],
   );

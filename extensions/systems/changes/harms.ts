@@ -48,6 +48,9 @@ const LOSSES = [
   'nothing can be read',
 ];
 
+/** Whether a violation of this kind is a loss. */
+export const isLoss = (kind: string): boolean => LOSSES.includes(kind);
+
 /** Whether a row shows a loss that no budget accepts. */
 export function hasUnacceptedLoss(row: Incident): boolean {
   return writesLostIn(row) > 0 && !costIn(row, WRITES_LOST)?.isWithinBudget;
@@ -74,7 +77,7 @@ function harmOfFinding(finding: CaseFinding<DescribedCase>): Harm {
   return {
     when: source === undefined ? `in the steps of ${failure.property}` : `in "${source}"`,
     cost: lost ? figure(lost) : harmOf(finding),
-    ...(!LOSSES.includes(failure.kind) && { kind: failure.kind }),
+    ...(!isLoss(failure.kind) && { kind: failure.kind }),
     name: source,
     scenario: 'value' in stored ? stored.value.scenario : undefined,
     faults: scenario.proof?.plot.bands.filter(({ toMs }) => toMs >= (scenario.proof?.beganMs ?? 0)) ?? [],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Harm } from './harms.ts';
 import type { Proposal } from './saferFile.ts';
-import { smallestChange, titleOf } from './trials.ts';
+import { problemOf, smallestChange, titleOf } from './trials.ts';
 
 const harm = (when: string): Harm => ({ when, cost: '1', name: when, faults: [] });
 const proposals = ['a', 'b', 'c'].map((title): Proposal => ({ title, against: [] }));
@@ -11,7 +11,7 @@ async function outcomeOf(needs: Readonly<Record<string, readonly string[]>>, isO
   const problemWith = async (some: readonly Proposal[], { when }: Harm) => {
     const has = (name: string): boolean => some.some(({ title }) => title === name);
     const isEnded = needs[when]?.every((name) => (name.startsWith('-') ? !has(name.slice(1)) : has(name)));
-    return isEnded ? undefined : 'lost';
+    return isEnded ? undefined : { text: 'lost' };
   };
   const harms = Object.keys(needs).map(harm);
   const { accepted, ended, stayed } = await smallestChange(harms, () => proposals, { problemWith }, isOver);
@@ -33,4 +33,15 @@ test('a harm that a later change brings back does not count as ended', async () 
 
 test('without time, nothing counts as tried', async () => {
   expect(await outcomeOf({ power: ['a'] }, () => true)).toEqual(['', [], []]);
+});
+
+test('another violation in a trial against a loss does not refute the change', () => {
+  const isUndecided = (against: Harm, ...kinds: readonly string[]) =>
+    problemOf(
+      { violations: kinds.map((kind) => ({ property: 'DU-1', kind, message: '', step: 0, events: [] })), rows: [] },
+      against,
+    )?.isAnotherViolation;
+  expect(isUndecided(harm('restart'), 'stale read')).toBe(true);
+  expect(isUndecided(harm('restart'), 'stale read', 'acknowledged write lost')).toBe(false);
+  expect(isUndecided({ ...harm('restart'), kind: 'stale read' }, 'stale read')).toBe(false);
 });

@@ -10,7 +10,7 @@ import { harmOf } from '../runner/harms.ts';
 import type { TargetOptions } from '../runner/target.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { Bench, type Repeat } from './bench.ts';
-import { type Harm, hasUnacceptedLoss } from './harms.ts';
+import { type Harm, hasUnacceptedLoss, isLoss } from './harms.ts';
 import { availabilityOf, type Speed, speedOf } from './price.ts';
 import { type Proposal, saferFile } from './saferFile.ts';
 import type { Site } from './site.ts';
@@ -37,16 +37,28 @@ export interface Price {
 /** The titles of some proposals as one. */
 export const titleOf = (proposals: readonly Proposal[]): string => proposals.map(({ title }) => title).join(', ');
 
-function problemOf({ violations: [violation], rows, obstacle }: Repeat): string | undefined {
-  if (violation !== undefined) return harmOf(violation.kind) ?? violation.kind;
-  return rows.some(hasUnacceptedLoss) ? 'acknowledged writes are lost' : obstacle;
+/** What has gone wrong in a trial. */
+export interface Problem {
+  readonly text: string;
+  /** A trial against a loss has shown none, but has broken another promise. That neither proves nor refutes its proposals. */
+  readonly isAnotherViolation?: boolean;
+}
+
+/** What has gone wrong when the scenario of a harm was repeated. Undefined if nothing has. */
+export function problemOf({ violations, rows, obstacle }: Repeat, harm: Harm): Problem | undefined {
+  const loss = violations.find(({ kind }) => isLoss(kind));
+  if (loss === undefined && rows.some(hasUnacceptedLoss)) return { text: 'acknowledged writes are lost' };
+  const violation = loss ?? violations[0];
+  if (violation === undefined) return obstacle === undefined ? undefined : { text: obstacle };
+  const isAnotherViolation = harm.kind === undefined && loss === undefined;
+  return { text: harmOf(violation.kind) ?? violation.kind, isAnotherViolation };
 }
 
 /** Keeps one cluster open, for as long as the same proposals are tried. */
 export class Trials {
   readonly #folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
   /** By the text of a file, what has gone wrong in each scenario that it was tried with. */
-  readonly #problems = new Map<string, Map<unknown, string | undefined>>();
+  readonly #problems = new Map<string, Map<unknown, Problem | undefined>>();
   #open: { readonly file: string; readonly bench: Promise<Bench> } | undefined;
 
   constructor(
@@ -55,13 +67,13 @@ export class Trials {
   ) {}
 
   /** What still goes wrong with these proposals. Undefined if the harm stays away. */
-  async problemWith(proposals: readonly Proposal[], harm: Harm): Promise<string | undefined> {
+  async problemWith(proposals: readonly Proposal[], harm: Harm): Promise<Problem | undefined> {
     const file = saferFile(this.site, proposals);
-    const known = this.#problems.get(file) ?? new Map<unknown, string | undefined>();
+    const known = this.#problems.get(file) ?? new Map<unknown, Problem | undefined>();
     const key = harm.name ?? harm;
     this.#problems.set(file, known);
     this.options.onStep(`trying ${titleOf(proposals)} ${harm.when}`);
-    if (!known.has(key)) known.set(key, await this.#repeat(proposals, harm).catch(messageOfFailure));
+    if (!known.has(key)) known.set(key, await this.#repeat(proposals, harm).catch(problemOfFailure));
     return known.get(key);
   }
 
@@ -73,7 +85,7 @@ export class Trials {
       const speed = store && (await speedOf(store));
       return { speed, availability: store && speed && withAvailability ? await availabilityOf(store) : undefined };
     } catch (error) {
-      messageOfFailure(error);
+      problemOfFailure(error);
       return {};
     } finally {
       await this.#closeBench();
@@ -84,13 +96,13 @@ export class Trials {
     await this.#closeBench().finally(() => rmSync(this.#folder, { recursive: true, force: true }));
   }
 
-  async #repeat(proposals: readonly Proposal[], harm: Harm): Promise<string | undefined> {
+  async #repeat(proposals: readonly Proposal[], harm: Harm): Promise<Problem | undefined> {
     const bench = await this.#benchWith(proposals);
     // Another quorum has other fixed scenarios.
     const scenario = bench.named(harm.name) ?? harm.scenario ?? this.options.named(harm.name);
-    if (scenario === undefined) return 'its scenario cannot be repeated';
+    if (scenario === undefined) return { text: 'its scenario cannot be repeated' };
     for (let repeats = 0; repeats < REPEATS; repeats += 1) {
-      const problem = problemOf(await bench.repeat(scenario));
+      const problem = problemOf(await bench.repeat(scenario), harm);
       if (problem !== undefined) return problem;
     }
     return undefined;
@@ -120,8 +132,8 @@ export class Trials {
  * A changed file that Compose refuses, or whose cluster does not come up, is the result of its trial.
  * @throws any other error.
  */
-function messageOfFailure(error: unknown): string {
-  if (error instanceof TargetError || error instanceof DataError) return error.message;
+function problemOfFailure(error: unknown): Problem {
+  if (error instanceof TargetError || error instanceof DataError) return { text: error.message };
   throw error;
 }
 
@@ -131,7 +143,7 @@ export interface Outcome {
   /** The harms that stay away with all accepted proposals. */
   readonly ended: readonly Harm[];
   /** For each other harm that was tried: the last proposals that were tried on it, and what went wrong with them. */
-  readonly stayed: ReadonlyMap<Harm, { readonly proposals: readonly Proposal[]; readonly problem: string }>;
+  readonly stayed: ReadonlyMap<Harm, { readonly proposals: readonly Proposal[]; readonly problem: Problem }>;
 }
 
 /**
@@ -146,9 +158,9 @@ export async function smallestChange(
 ): Promise<Outcome> {
   let accepted: readonly Proposal[] = [];
   const helped: Harm[] = [];
-  const stayed = new Map<Harm, { proposals: readonly Proposal[]; problem: string }>();
+  const stayed = new Map<Harm, { proposals: readonly Proposal[]; problem: Problem }>();
   async function isEndedBy(proposals: readonly Proposal[], harm: Harm): Promise<boolean> {
-    const problem = isOver() ? 'the time was over' : await trials.problemWith(proposals, harm);
+    const problem = isOver() ? { text: 'the time was over' } : await trials.problemWith(proposals, harm);
     if (problem === undefined) stayed.delete(harm);
     // A trial that the time has cut short says nothing against its proposals.
     else if (isOver()) stayed.delete(harm);
