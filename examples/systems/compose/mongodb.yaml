@@ -22,4 +22,10 @@ x-tabletproof:
       run:
         - mongosh
         - --eval
-        - 'rs.initiate({ _id: "rs", members: [1, 2, 3].map((_id) => ({ _id, host: "mongo" + _id })) })'
+        # The command runs again after mongo1 has got an empty disk, and the set exists by then.
+        - |
+          try {
+            rs.initiate({ _id: "rs", members: [1, 2, 3].map((_id) => ({ _id, host: "mongo" + _id })) })
+          } catch (error) {
+            if (error.codeName != "AlreadyInitialized") throw error
+          }

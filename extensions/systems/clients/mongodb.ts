@@ -281,7 +281,9 @@ function initiation(nodes: readonly ServiceView[], others: readonly ServiceView[
     ? ' -u "$$MONGO_INITDB_ROOT_USERNAME" -p "$$MONGO_INITDB_ROOT_PASSWORD"'
     : '';
   const shell = `$$(command -v mongosh || echo mongo) --port ${first && portOf(first)}${login}`;
-  const run = `${shell} --eval 'rs.initiate({_id: "${set}", members: [${members.join(', ')}]})'`;
+  const initiate = `rs.initiate({_id: "${set}", members: [${members.join(', ')}]})`;
+  // The command runs again after the node has got an empty disk, and by then the other members have taken the node back.
+  const run = `${shell} --eval 'try { ${initiate} } catch (error) { if (error.codeName != "AlreadyInitialized") throw error }'`;
   return { setup: [[{ service: first?.name, run }], 'no service initiates the replica set'] };
 }
 
