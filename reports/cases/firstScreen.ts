@@ -5,7 +5,7 @@ import { kitCommand } from '../namedTarget.ts';
 import { capitalized } from '../text.ts';
 import { gapsIn } from './figures.ts';
 import { harmOf } from './headline.ts';
-import { hasStallTimedOnce, incidentsIn, writesLostIn } from './incidents.ts';
+import { hasStallTimedOnce, incidentsIn, incidentTables, writesLostIn } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
 import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
 
@@ -38,6 +38,18 @@ export function briefOf(report: CaseReport, finding: ReportedFinding): BriefFind
   const seen = `${circumstancesOf(report, finding)}${message.replace(` (${scenario.advice})`, '')}`;
   const isInHeadline = status === 'violation' && report.findings.length === 1 && !harmOf(finding).includes(',');
   return { title: isInHeadline ? undefined : heading, seen };
+}
+
+/** So many rows of the table fit on a screen together with the list of changes. */
+const ROWS_ON_A_SCREEN = 14;
+
+/** A finding takes about the room of so many rows. */
+const ROWS_OF_A_FINDING = 3;
+
+/** Whether the changes stand above the table, because a long table or many findings would push them off the first screen. */
+export function changesComeFirst({ record, findings, changes }: CaseReport): boolean {
+  const rows = incidentTables(record, 'folded').flatMap(([, each]) => each).length;
+  return Boolean(changes?.proposed.length) && rows + ROWS_OF_A_FINDING * findings.length > ROWS_ON_A_SCREEN;
 }
 
 /** What the file with the changes is, and the line for a shell that checks it. */

@@ -7,7 +7,7 @@ import { plain } from '../text.ts';
 import { verdictTones } from '../view.ts';
 import { changeText } from './changes.ts';
 import { writeLines } from './figures.ts';
-import { briefOf, changesFileUse, gapLines } from './firstScreen.ts';
+import { briefOf, changesComeFirst, changesFileUse, gapLines } from './firstScreen.ts';
 import { gridSection } from './grid.ts';
 import {
   claimList,
@@ -60,9 +60,10 @@ export function casePage(report: CaseReport): string {
   };
   const sections = totals
     ? [
+        changesComeFirst(report) && changeSection(report),
         incidentSection(report),
         findings.map((each) => briefSection(report, each)),
-        changeSection(report),
+        !changesComeFirst(report) && changeSection(report),
         gapLines(report).map((line) => html`<p class="gap">${line}</p>`),
         html`<h2>Details</h2>`,
         Object.entries(details).map(([title, content]) => folded(title, content)),

@@ -4,7 +4,7 @@ import { alignedTable, fittedTable } from '../formats/alignedTable.ts';
 import { LONGEST_TEXT, plain } from '../text.ts';
 import { wrapped } from '../wrapping.ts';
 import { changeText } from './changes.ts';
-import { briefOf, changesFileUse, gapLines } from './firstScreen.ts';
+import { briefOf, changesComeFirst, changesFileUse, gapLines } from './firstScreen.ts';
 import { incidentTables } from './incidents.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { findingText, listTexts, noteText, propertyTable } from './text.ts';
@@ -55,10 +55,13 @@ function changeTexts(report: CaseReport, layout: Layout): readonly string[] {
 
 function firstScreen(report: CaseReport, layout: Layout): readonly string[] {
   const place = `report: ${join(report.out, 'report.html')}`;
-  return [
+  const harms = [
     ...incidentTables(report.record, 'folded').map((table) => fittedTable(...table, layout.columns)),
     ...report.findings.map((finding) => briefText(report, finding, layout)),
-    ...changeTexts(report, layout),
+  ];
+  const changes = changeTexts(report, layout);
+  return [
+    ...(changesComeFirst(report) ? [...changes, ...harms] : [...harms, ...changes]),
     [...gapLines(report).map((line) => paragraph(line, layout)), place].join('\n'),
   ];
 }

@@ -118,3 +118,18 @@ test('a library has neither nodes nor a cluster', () => {
   expect(screenOf(lossy)).toMatch(/\bnodes?\b/);
   expect(screenOf({ ...lossy, isLibrary: true })).not.toMatch(/\b(nodes?|server|cluster)\b/);
 });
+
+test('the changes stand above a table that would push them off the first screen', () => {
+  const changes = { proposed: [{ what: 'sync each write', isTried: true }], remarks: [] };
+  const comesFirst = (rows: number): readonly boolean[] => {
+    const incidents = Array.from({ length: rows }, (_, nth) => row(`fault ${nth}`, 1, 20));
+    const report = { ...reportOf(withRows(lossy, incidents)), changes };
+    return [terminalText(report, { columns: 80 }), casePage(report)].map(
+      (text) => text.indexOf('sync each write') < text.indexOf('fault 0'),
+    );
+  };
+  expect([comesFirst(3), comesFirst(20)]).toEqual([
+    [false, false],
+    [true, true],
+  ]);
+});

@@ -22,7 +22,7 @@ const harms: Readonly<Record<string, string>> = {
   'node stays down': 'a node stays down',
   'read goes back': 'a read lacks what an earlier one had',
   'stall beyond the budget': 'writes stall for longer than the budget allows',
-  'too few copies': 'acknowledged writes have too few copies',
+  'too few copies': 'writes are acknowledged with too few copies',
   'transaction torn': 'only a part of a transaction is kept',
   'update lost': 'transactions overwrite each other',
   'write lost after it was read': 'writes are lost after they were read',
