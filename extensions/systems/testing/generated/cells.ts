@@ -1,6 +1,7 @@
 /** Compares each cell of the kit's table with the account that a generated store has kept, and with its timers. */
 
 import type { Bounds, Cost, Incident } from '../../../../engine/search/index.ts';
+import { grouped, sumOf } from '../../../../model/util/lists.ts';
 import type { Acknowledged, FaultKind, Outage, Role } from './account.ts';
 import type { Worst } from './timed/design.ts';
 
@@ -213,7 +214,11 @@ class Comparison {
     const { unit, truthOf } = measure;
     const bounds: Bounds | undefined = cost[unit];
     if (bounds === undefined) return [];
-    const most = longest(outages.map(({ outage }) => truthOf(outage, title, cost).most));
+    const mostOf = ({ outage }: Placed): number => truthOf(outage, title, cost).most;
+    // A row such as that of a damaged file stands for several outages of one scenario, and counts the losses of all.
+    const addsUp = unit === 'writes' && subjectOf(title) === undefined;
+    const scenarios = [...grouped(outages, ({ scenario }) => scenario).values()];
+    const most = longest(addsUp ? scenarios.map((all) => sumOf(all.map(mostOf))) : outages.map(mostOf));
     const hidden = outages.find(({ outage, titles }) => titles.every((each) => this.#hides(each, outage, measure)));
     const errors: string[] = [];
     const mayBeLater = this.known.merges === true && truthOf === recoveryOf;

@@ -13,10 +13,12 @@ const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 300 : 1
 /** Default runs take three times as long as the scenarios of the table. They add the rows of brief and of mixed faults. */
 const isDefaultRun = process.env.TABLETPROOF_TEST_DEFAULT_RUNS === '1';
 const sampling = { seed: testSeed, numRuns, unbiased: true, endOnFailure: true };
+/** One test judges all stores, so its limit grows with their number. */
+const limit = { timeout: numRuns * 60_000 };
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;
 
-test('on stores with timers, no cell excludes the truth, and nine in ten are close to it', async () => {
+test('on stores with timers, no cell excludes the truth, and nine in ten are close to it', limit, async () => {
   const cells: JudgedCell[] = [];
   const containsTruth = fc.asyncProperty(timedDesigns, async (design) => {
     const judged = await judgeTimed(design, testSeed, isDefaultRun);
@@ -42,7 +44,7 @@ test('three crashes that happen to come soon after a save do not pass for the wo
 /** The other flaws take keys, rows or expiring keys, which the table counts too and the account does not. */
 const ofIds = /^(loses its|garbles values|lists values|refuses|reads stale)/;
 
-test('on stores with a planted flaw, each row counts the writes that its faults have taken', async () => {
+test('on stores with a planted flaw, each row counts the writes that its faults have taken', limit, async () => {
   const flawed = stores.filter(({ flaw }) => ofIds.test(flaw?.effect ?? ''));
   const countsTruly = fc.asyncProperty(flawed, async (store) => {
     const { totals, played } = await searchAccounted(() => accountedStore(store), testSeed, false);
