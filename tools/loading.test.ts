@@ -11,7 +11,7 @@ const extensions = `${pathToFileURL(join(dist, 'extensions')).href}/`;
 /** The options of every kind of target are parsed synchronously, by these modules. */
 const parsing = /^cluster\/containers\/(definition|starrocks)|^simulation\/launching\/configuration/;
 /** The package exports synchronous functions that read and write the files of a comparison. */
-const comparisonFiles = /^compare\/(index|types|files|reports|results|traces\/(answers|differences|state))/;
+const comparisonFiles = /^compare\/(index|types|untried|files|reports|results|traces\/(answers|differences|state))/;
 /** `replayOn` decides by these whether it needs the rest of their folder. */
 const staging = /^cluster\/staging\/cli\/(alters|simulations)/;
 

@@ -3,7 +3,7 @@ import type { Guard } from '../../../adapters/adapter.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted, plain } from '../../../reports/text.ts';
 import type { CodeChange, MethodCoverage } from '../index.ts';
-import { untriedIn } from '../results/untried.ts';
+import { untriedIn } from '../untried.ts';
 
 /** So many of each list are named. The file `comparison.json` has all. */
 const MOST_NAMED = 12;

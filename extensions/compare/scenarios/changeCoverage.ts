@@ -12,8 +12,8 @@ import { loopsAround, writersFor } from '../../../engine/scenarios/pauses/neighb
 import { withUsersOfFields } from '../../../engine/scenarios/pauses/windows.ts';
 import type { Cues } from '../../simulation/scenarios/cues.ts';
 import { EVERY_STATEMENT } from '../../simulation/scenarios/everyStatement.ts';
-import { untriedIn } from '../results/untried.ts';
 import type { Both, CodeChange, ComparisonOptions, MethodCoverage, Side } from '../types.ts';
+import { untriedIn } from '../untried.ts';
 import { type Concurrency, concurrencyOf, cuesOf, type Edit, guardsOf } from './aim.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';

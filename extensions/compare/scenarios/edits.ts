@@ -8,8 +8,8 @@
 import type { ChangedMethod, Code, Hits } from '../../../adapters/adapter.ts';
 import type { Prefix } from '../../../engine/scenarios/edits.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import { untriedIn } from '../results/untried.ts';
 import type { MethodCoverage } from '../types.ts';
+import { untriedIn } from '../untried.ts';
 import { type Approach, approachesTo, type Edit } from './aim.ts';
 import type { Drawn } from './draw.ts';
 import { coverageOf, probesOf } from './tried.ts';

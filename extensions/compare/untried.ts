@@ -1,4 +1,4 @@
-import type { MethodCoverage } from '../types.ts';
+import type { MethodCoverage } from './types.ts';
 
 /** The numbers of the changed lines that do not count as tried. */
 export function untriedIn({ lines, neverRan, untaken, empty = [] }: Omit<MethodCoverage, 'side'>): readonly number[] {
