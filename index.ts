@@ -34,16 +34,16 @@ export type {
   TargetFault,
 } from './adapters/adapter.ts';
 export { commandKinds, TargetError } from './adapters/adapter.ts';
+export type { LawAnswer } from './adapters/contract/laws.ts';
 export { type Behaviour, memoryAdapter } from './adapters/memory.ts';
+export type { PlainObservation, PlainReplica, PlainTask } from './adapters/module/plainRows.ts';
 export { type PlainCluster, type PlainSystem, plainAdapter } from './adapters/module/plainSystem.ts';
 export { type Mutant, mutantNamed, mutants } from './adapters/mutants/catalog.ts';
 export { withFault, withSnapshotFault } from './adapters/mutants/mutant.ts';
 export { step } from './adapters/planted/effects.ts';
 export { sharedDataStep } from './adapters/planted/snapshots.ts';
-export type {
-  WireObservation as PlainObservation,
-  WireSharedDataObservation as PlainSharedDataObservation,
-} from './adapters/stdio/wireTypes.ts';
+export type { DeclaredConfig } from './adapters/stdio/declared.ts';
+export type { WireSharedDataObservation as PlainSharedDataObservation } from './adapters/stdio/wireTypes.ts';
 export type { Config } from './cli/config.ts';
 export { executeFixture } from './cli/executeFixture.ts';
 export { compareBuilds, recordBase, replay } from './cli/library.ts';

@@ -40,6 +40,7 @@ test('a system without failover conforms only if it declares that', { tags: 'lon
   const open: PlainSystem['open'] = (topology) => new WithoutFailover(topology);
   expect(await failuresOf({ open })).toContain('WQ-12');
   expect(await failuresOf({ open, config: { fixed_primary: 1 } })).toEqual(['conforms']);
+  // @ts-expect-error A system in JavaScript can misspell an item.
   await expect(failuresOf({ open, config: { fixed: 1 } })).rejects.toThrow(
     'the config of mine has the unknown item fixed',
   );

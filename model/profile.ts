@@ -370,7 +370,9 @@ export const profileNames: readonly ProfileName[] = [
   'starrocks-main',
 ];
 
-/** The profile of that name, or undefined. */
+/** The profile of that name. A literal must be a known name; any other string gives undefined if it is none. */
+export function profileNamed(name: ProfileName): Profile;
+export function profileNamed<Name extends string>(name: string extends Name ? Name : never): Profile | undefined;
 export function profileNamed(name: string): Profile | undefined {
   const known = profileNames.find((candidate) => candidate === name);
   return known === undefined ? undefined : profiles[known];

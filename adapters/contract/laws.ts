@@ -29,6 +29,9 @@ export type LawName = (typeof lawNames)[number];
 
 export type LawArguments<Name extends LawName> = Parameters<Laws[Name]>;
 
+/** The answer to that law, or to any law. */
+export type LawAnswer<Name extends LawName = LawName> = ReturnType<Laws[Name]>;
+
 /** One question to a pure decision of the target. */
 export interface LawCall {
   readonly law: LawName;

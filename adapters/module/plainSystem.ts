@@ -9,15 +9,17 @@ import {
   TargetError,
   type TargetFault,
 } from '../adapter.ts';
+import type { LawAnswer } from '../contract/laws.ts';
 import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';
-import { declared } from '../stdio/declared.ts';
+import { type DeclaredConfig, declared } from '../stdio/declared.ts';
 import { Observer } from '../stdio/observing.ts';
-import type { WireObservation, WireShown } from '../stdio/wireTypes.ts';
+import type { WireShown } from '../stdio/wireTypes.ts';
+import type { PlainObservation, PlainShown } from './plainRows.ts';
 
 /** A cluster of a {@link PlainSystem}. */
-export interface PlainCluster<Shown extends WireShown = WireObservation> {
+export interface PlainCluster<Shown extends WireShown = PlainObservation> {
   /** Carries out a command and says how it ended. `choices` matters only to a system with that capability. */
   apply(command: Command, choices: readonly number[]): Outcome | Promise<Outcome>;
   /** What a client sees now: plain rows, as `stdio-answer.schema.json` describes them. */
@@ -29,17 +31,17 @@ export interface PlainCluster<Shown extends WireShown = WireObservation> {
  * A system that is called from TypeScript or JavaScript and shows itself in plain rows: those of replicated tablets, unless `Shown`
  * says otherwise.
  */
-export interface PlainSystem<Shown extends WireShown = WireObservation> {
+export interface PlainSystem<Shown extends WireShown = PlainObservation, Answer = LawAnswer | undefined> {
   /** As it is named in reports. */
   readonly name: string;
   readonly capabilities: readonly Capability[];
   /** Its own intervals and limits, by the names that `config` has in the answer to `hello`. */
-  readonly config?: Readonly<Record<string, number>>;
+  readonly config?: DeclaredConfig;
   /** It obeys `isSkewed` of `createTable`. */
   readonly takesSkew?: boolean;
   open(topology: Topology): PlainCluster<Shown> | Promise<PlainCluster<Shown>>;
   /** Answers a pure decision; needed for the capability `laws`. */
-  law?(call: LawCall): unknown;
+  law?(call: LawCall): Answer | Promise<Answer>;
 }
 
 /**
@@ -50,7 +52,12 @@ export interface PlainSystem<Shown extends WireShown = WireObservation> {
  * @param profile what it promises.
  * @throws TargetError if `config` has an unknown item or a wrong value.
  */
-export function plainAdapter(system: PlainSystem<WireShown>, profile: Profile): AsyncAdapter {
+export function plainAdapter(system: PlainSystem<PlainShown>, profile: Profile): AsyncAdapter {
+  return wireAdapter(system, profile);
+}
+
+/** The same for rows and answers whose values no compiler has checked, such as those that are taken from the model's views. */
+export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Profile): AsyncAdapter {
   const checks = createChecks();
   const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
   return withSleep<AsyncAdapter>({

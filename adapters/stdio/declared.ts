@@ -1,12 +1,19 @@
 import type { Profile } from '../../model/profile.ts';
-import { type ConfigItem, configItems, gives, parsed, times } from '../../model/replication/configItems.ts';
+import {
+  type ConfigItem,
+  configItems,
+  gives,
+  type NumberItemName,
+  type NumberNameOf,
+  parsed,
+  times,
+} from '../../model/replication/configItems.ts';
 import type { Program } from './program.ts';
 
 const positive = { least: 1 };
 
-/** What a program can declare: the numbers of StarRocks' configuration, and those that properties go by although StarRocks has no item for them. */
-export const declarableItems: readonly ConfigItem[] = [
-  ...configItems.filter(({ number }) => number !== undefined),
+/** The numbers that properties go by although StarRocks has no item for them. */
+const ownItems = [
   gives('clone_duration_ms', 'long', times('cloneDurationMs'), positive),
   gives(
     'fixed_primary',
@@ -34,7 +41,18 @@ export const declarableItems: readonly ConfigItem[] = [
   ),
   gives('snapshot_step_ms', 'long', times('snapshotStepMs'), positive),
   gives('task_history_length', 'int', times('historyLimit'), positive),
+] as const;
+
+/** What a program can declare: the numbers of StarRocks' configuration, and the kit's own. */
+export const declarableItems: readonly ConfigItem[] = [
+  ...configItems.filter(({ number }) => number !== undefined),
+  ...ownItems,
 ];
+
+/** The intervals and limits that a system declares, by the names of their items. */
+export type DeclaredConfig = {
+  readonly [Name in NumberItemName | NumberNameOf<(typeof ownItems)[number]>]?: number;
+};
 
 /** The profile with the numbers that a program says it has. One that is not understood would lead to wrong verdicts. */
 export function declared(

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { type PlainSystem, plainAdapter } from '../../adapters/module/plainSystem.ts';
+import { type PlainSystem, wireAdapter } from '../../adapters/module/plainSystem.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { withFault } from '../../adapters/mutants/mutant.ts';
 import { wireObservation, wireShown } from '../../adapters/stdio/wireObservation.ts';
@@ -84,7 +84,7 @@ it('the cluster that an adapter has, and the numbers in force, are what counts',
 it('a system that shows itself in plain rows is judged like any other', { tags: 'long' }, async () => {
   const profile = profiles['documented-3.4'];
   const memory = memoryAdapter(profile);
-  const adapter = plainAdapter(
+  const adapter = wireAdapter(
     {
       name: 'plain',
       capabilities: [...memory.capabilities],
@@ -132,7 +132,7 @@ function sparedSharedData({
 }
 
 /** The reference without all that a system may leave out: it counts no attempts, lists no hints, and decides for itself. */
-function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown> {
+function sparingSystem(memory: SyncAdapter): PlainSystem<WireShown, unknown> {
   const uncounted = ({ FailedSched: _, ...task }: WireTask): WireTask => task;
   const spared = (shown: WireShown): WireShown => {
     if ('sharedData' in shown) return { ...shown, sharedData: sparedSharedData(shown.sharedData) };
@@ -176,7 +176,7 @@ it.runIf(isWhole)(
       vi.unstubAllGlobals();
     });
     // A file that imported the model would have all of it compiled once more.
-    vi.stubGlobal('completeSystem', plainAdapter(sparingSystem(memoryAdapter(profile)), profile));
+    vi.stubGlobal('completeSystem', wireAdapter(sparingSystem(memoryAdapter(profile)), profile));
     writeFileSync(join(folder, 'complete.mjs'), 'export default globalThis.completeSystem;');
     const { code, out } = await certify(`module:${join(folder, 'complete.mjs')}`);
     expect(out).toMatch(/^conforms/m);
@@ -188,7 +188,7 @@ describe('a system that lists no hints', { tags: 'long' }, () => {
   const profile = profiles['documented-3.4'];
   async function verdictOf(memory: SyncAdapter) {
     const { properties } = await runCampaign({
-      ...{ adapter: plainAdapter(sparingSystem(memory), profile), profile, suites: ['operations'] },
+      ...{ adapter: wireAdapter(sparingSystem(memory), profile), profile, suites: ['operations'] },
       ...{ seed: 1, runs: 40, length: 150, timeLimitMs: undefined, shrinkExecutions: 0 },
       properties: propertiesOf(['operations']).filter(({ id }) => id === 'CK-5'),
     });

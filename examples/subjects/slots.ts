@@ -1,4 +1,4 @@
-import { type PlainObservation, type Profile, plainAdapter } from 'tabletproof';
+import { type PlainObservation, type PlainTask, type Profile, plainAdapter } from 'tabletproof';
 import { type Backend, basics, soundReplicas } from './quorum.ts';
 import { type Clone, Scheduler } from './scheduler.ts';
 
@@ -35,7 +35,7 @@ class Throttled extends Scheduler {
     for (const replica of tablet.replicas) if (replica.backend === destination) replica.loads = source.loads;
   }
 
-  protected override end(clone: Clone, state: string, error?: string): void {
+  protected override end(clone: Clone, state: PlainTask['State'], error?: string): void {
     super.end(clone, state, error);
     // To see the test fail, change the next line to: this.#take([clone.destination], -1);
     this.#take([clone.source.backend, clone.destination], -1);

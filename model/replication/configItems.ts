@@ -47,7 +47,7 @@ export const preparedTimeout = kept('prepared_transaction_default_timeout_second
  * By name; an item is one line, and who reads the configuration of a target goes by the same lines. What has no effect in the
  * model is kept and shown all the same, as in a release.
  */
-export const configItems: readonly ConfigItem[] = [
+const items = [
   gives('automated_cluster_snapshot_interval_seconds', 'long', times('snapshotIntervalMs', SECOND_MS)),
   gives('capacity_used_percent_high_water', 'double', times('capacityHighWater')),
   kept('catalog_trash_expire_second', 'long', 86_400),
@@ -113,7 +113,23 @@ export const configItems: readonly ConfigItem[] = [
   gives('tablet_sched_slot_num_per_path', 'int', times('slotsPerPath'), { alias: 'schedule_slot_num_per_path' }),
   // How often rows and sizes of tables are counted. The load of backends has a period of its own, which no item gives.
   kept('tablet_stat_update_interval_second', 'long', 300),
-];
+] as const;
+
+/** Every item of the configuration. */
+export const configItems: readonly ConfigItem[] = items;
+
+/** An item that gives a number of the profile. Its names are literal types, so that the compiler can check a user's keys. */
+type NumberItem<Name extends string, Alias extends string> = ConfigItem & {
+  readonly name: Name;
+  readonly alias?: Alias;
+  readonly number: ProfileNumber;
+};
+
+/** The names and older names of those among the items that give a number of the profile. */
+export type NumberNameOf<Item> = Item extends NumberItem<infer Name, infer Alias> ? Name | Alias : never;
+
+/** The names of the items of the configuration that give a number of the profile. */
+export type NumberItemName = NumberNameOf<(typeof items)[number]>;
 
 /** The limit beyond which a disk of a release refuses loads (loads.md#planning). */
 export function hardDiskLimitOf(config: Config): Config['diskLimit'] {
@@ -121,12 +137,12 @@ export function hardDiskLimitOf(config: Config): Config['diskLimit'] {
 }
 
 /** An item that gives a number of the profile. */
-export function gives(
-  name: string,
+export function gives<Name extends string, Alias extends string = never>(
+  name: Name,
   type: ConfigItem['type'],
   number: ProfileNumber,
-  special: Special = {},
-): ConfigItem {
+  special: Omit<Special, 'alias'> & { readonly alias?: Alias } = {},
+): NumberItem<Name, NoInfer<Alias>> {
   return {
     ...usual,
     ...special,
