@@ -184,7 +184,7 @@ async function withChanges(record: CaseRecord, given: Search, session: Session, 
   const progress = new SearchProgress(context.stderr, given);
   const request = { fileName: freeChangesName(target, out), onStep: (text: string) => progress.show(text) };
   const untried = { ...record, changes: await opened.changesAfter(record, { ...request, mayTry: false }) };
-  if (bail || shard || baseline !== undefined || untried.changes.file === undefined) return untried;
+  if (bail || shard || baseline !== undefined || untried.changes.proposed.length === 0) return untried;
   writeCaseReport(caseReport(kind, untried, { out, complete: true }));
   const trying = opened.changesAfter(record, { ...request, mayTry: true }).then((changes) => ({ ...record, changes }));
   return progress.during(() => session.untilInterrupt(trying, () => untried));

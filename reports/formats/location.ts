@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
-import { wordsOf } from '../../adapters/stdio/words.ts';
+import { lexLocal } from '../../adapters/stdio/words.ts';
 
 /**
  * The file at which tools show a finding: the user's own adapter or program, which is in their repository, or else the fixture.
@@ -23,9 +23,8 @@ export function sourcesOf(target: string): readonly string[] {
   if (target.startsWith('module:')) return [target.slice('module:'.length).replace(/#\w+$/, '')];
   if (!target.startsWith('stdio:')) return [];
   // The program, or the script that an interpreter runs.
-  return wordsOf(target.slice('stdio:'.length))
-    .filter((word) => typeof word === 'string')
-    .filter((word) => !word.startsWith('-'))
+  return lexLocal(target.slice('stdio:'.length))
+    .tokens.flatMap(({ kind, text }) => (kind === 'word' && !text.startsWith('-') ? text : []))
     .slice(0, 2);
 }
 

@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { unescape as decoded } from 'node:querystring';
+import { commandsAmong, lex, substitutionsIn } from '../../../adapters/stdio/words.ts';
 import { isSecretName } from '../../../reports/redactor.ts';
 
 /** A word of a shell command. */
@@ -12,9 +13,6 @@ interface Word {
   readonly written: string;
 }
 
-const WORD = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|()<>`\\])+|[;&|\n]/gs;
-const QUOTING = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
-const END_OF_COMMAND = /^[;&|\n]$/;
 /** Scripts stand within the words of other scripts, as after `sh -c` or `ssh HOST`. */
 const DEEPEST_SCRIPT = 4;
 
@@ -71,22 +69,10 @@ export function isPassword(word: string): boolean {
   return !NO_PASSWORD.test(word) && !/^\$([A-Za-z_]\w*$|\d$|[{(]|$)/.test(word);
 }
 
-const namesPassword = (name: string): boolean => NAME.test(name) && isSecretName(name) && !/^--no-|^OLDPWD$/.test(name);
+/** The token of an etcd cluster is only a name, which tells it from other clusters. */
+const NO_SUCH_NAME = /^--no-|^OLDPWD$|initial.cluster.token$/i;
 
-function unquoted(written: string): string {
-  return written.replace(QUOTING, (_, single?: string, double?: string, escaped?: string) => {
-    return single ?? double?.replace(/\\(["\\$`])/g, '$1') ?? escaped ?? '';
-  });
-}
-
-function commandsOf(script: string): readonly (readonly Word[])[] {
-  const commands: Word[][] = [[]];
-  for (const [written] of script.replaceAll('\\\n', ' ').matchAll(WORD)) {
-    if (END_OF_COMMAND.test(written)) commands.push([]);
-    else commands.at(-1)?.push({ text: unquoted(written), written });
-  }
-  return commands;
-}
+const namesPassword = (name: string): boolean => NAME.test(name) && isSecretName(name) && !NO_SUCH_NAME.test(name);
 
 function firstGroups(patterns: readonly RegExp[], text: string): readonly string[] {
   return patterns.flatMap((pattern) => [...text.matchAll(pattern)].map(([, group = '']) => group));
@@ -141,12 +127,22 @@ function passwordsOfCommand(words: readonly Word[], depth: number): readonly str
   });
   const lines = words.map(({ text }) => text).join('\n');
   // A rule of a Redis user that begins with this sign gives the user a password.
-  const ofUsers = /^setuser$/im.test(lines) ? firstGroups([/^>(.+)/gm], lines) : [];
+  const ofUsers = /^(setuser|--user)$/im.test(lines) ? firstGroups([/^>(.+)/gm], lines) : [];
   return [...ofWords, ...firstGroups(IN_WORDS, lines), ...ofUsers];
 }
 
 function passwordsOfScript(script: string, depth: number): readonly string[] {
-  return commandsOf(script).flatMap((words) => passwordsOfCommand(words, depth));
+  const { tokens } = lex(script);
+  const ofCommands = commandsAmong(tokens).flatMap((command) => {
+    const words = command.flatMap(({ kind, text, start, end }) =>
+      kind === 'word' ? { text, written: script.slice(start, end) } : [],
+    );
+    return passwordsOfCommand(words, depth);
+  });
+  // Reports quote the comments of a script too, and one may be a command that was switched off.
+  const inner = tokens.flatMap((token) => (token.kind === 'comment' ? token.text.slice(1) : substitutionsIn(token)));
+  const ofInner = depth < DEEPEST_SCRIPT ? inner.flatMap((each) => passwordsOfScript(each, depth + 1)) : [];
+  return [...ofCommands, ...ofInner];
 }
 
 /** @param command a script for a shell, or a program with its arguments. */

@@ -9,8 +9,8 @@ import type { Searched } from '../../../reports/cases/kind.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import type { FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
-import { missingVolumes, restartPolicies, volumesForMemory } from './containers.ts';
-import { type Harm, harmsIn, lossRowsIn, needsRestarts, weaknessesOf } from './harms.ts';
+import { volumesForMemory } from './containers.ts';
+import { type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
 import { isMergeable, nodesOf, type Proposal, saferFile } from './saferFile.ts';
 import { type Site, siteOf } from './site.ts';
@@ -150,16 +150,13 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
       .filter((each) => last === undefined || !isMergeable(site, each))
       .slice(0, 1);
   };
-  const ofContainers = [missingVolumes(site), needsRestarts(record) && restartPolicies(site)].flatMap(
-    (each) => each || [],
-  );
-  const proposals = [...new Set([...outcome.accepted, ...open.flatMap(untriedFor), ...ofContainers])];
+  const proposals = [...new Set([...outcome.accepted, ...open.flatMap(untriedFor)])];
   const proposed = proposals.map(
     (each): Change => ({ what: instructionFor(site, each), isTried: outcome.accepted.includes(each) }),
   );
   const rest = open.filter((harm) => untriedFor(harm).length === 0);
-  const merged = proposals.filter((each) => isMergeable(site, each));
-  const byHand = proposals.filter((each) => !merged.includes(each));
+  // A change with a caution is harmful to merge into a deployment that has data.
+  const merged = cautionsOf(outcome.accepted).length > 0 ? [] : outcome.accepted;
   const comment = merged.map(
     (each) => `${outcome.accepted.includes(each) ? 'Tried' : 'Untried'}: ${instructionFor(site, each)}`,
   );
@@ -171,9 +168,6 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
       ...remarksOnRest(site, rest, outcome),
       ...budgetRemarks(rest.flatMap(({ row }) => row ?? [])),
       ...cautionsOf(proposals),
-      ...(merged.length > 0
-        ? byHand.map(({ title }) => `${options.fileName} lacks ${title}, so make that change by hand.`)
-        : []),
     ],
     ...(merged.length > 0 && {
       file: { name: options.fileName, text: saferFile(site, merged, [...comment, ...cautionsOf(merged)]) },

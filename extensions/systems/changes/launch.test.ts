@@ -53,9 +53,40 @@ test.each<[string, Start]>([
   expect(withOptions(start, PROGRAM, OPTIONS)).toBeUndefined();
 });
 
-test('a command with a password is not repeated', () => {
-  const start = startOf('redis-server -a hunter2', ['redis-server', '-a', 'hunter2'], { passwords: ['hunter2'] });
-  expect(withOptions(start, PROGRAM, OPTIONS)).toEqual({
-    entrypoint: ['sh', '-c', 'exec "$$@" --sync always', 'sh', 'docker-entrypoint.sh'],
+const inShell = (script: string): Start => startOf(['sh', '-c', script], ['sh', '-c', script]);
+
+test.each([
+  "exec redis-server --replica-announce-ip $$(hostname -i | cut -d' ' -f1) --port 6379@",
+  "redis-server --replicaof $$(getent hosts primary | awk '{print $$1}') 6379@",
+  'redis-server --bind `hostname -i | head -n 1`@ # all; of them',
+  `redis-server --dir "$${variable('DIR#x')}" --port $${variable('PORT##*:')}@`,
+  'pg_basebackup -h primary -D /d -U \\\n  postgres -R\nexec postgres@',
+  'if [ -e /a ]; then exec redis-server@; else exec redis-server --replicaof a 1@; fi',
+])('options follow the last argument of the server in %s', (marked) => {
+  expect(withOptions(inShell(marked.replaceAll('@', '')), PROGRAM, OPTIONS)).toEqual({
+    command: ['sh', '-c', marked.replaceAll('@', ' --sync always')],
   });
+});
+
+test.each([
+  'redis-server --port 6379 & exec redis-server /etc/sentinel.conf --sentinel',
+  'su postgres -c "postgres -D /d"',
+  'cat >/a <<END\nredis-server\nEND\n/a',
+  'redis-server --dir "/a',
+  'echo $$(redis-server --version)',
+])('a script is left alone where the place is in doubt: %s', (script) => {
+  expect(withOptions(inShell(script), PROGRAM, OPTIONS)).toBeUndefined();
+});
+
+test.each([
+  'redis-server --requirepass hunter2',
+  "redis-server --user app on '>hunter2'",
+  `redis-server --requirepass ${variable('PASSWORD:-hunter2')}`,
+])('a password is not repeated: %s', (command) => {
+  expect(withOptions(startOf(command, ['redis-server']), PROGRAM, OPTIONS)).toBeUndefined();
+});
+
+test('the token of an etcd cluster is no password', () => {
+  const command = ['etcd', '--initial-cluster-token', 'etcd-cluster-1'];
+  expect(withOptions(startOf(command, command), /etcd/, OPTIONS)).toEqual({ command: [...command, ...OPTIONS] });
 });

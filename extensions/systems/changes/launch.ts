@@ -1,10 +1,13 @@
 /**
  * Adds options to the server of a service. A merged file replaces a command as a whole, so it repeats the user's own
  * words, with their variables unresolved. A later option overrides an earlier one in all servers that the kit knows.
+ * Wherever the place for an option is in doubt, the command is left alone.
  */
 
 import { basename } from 'node:path';
+import { commandsAmong, lex, type Token } from '../../../adapters/stdio/words.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
+import { passwordsOfCommand } from '../compose/file/secrets.ts';
 import type { Launch } from '../compose/file/written.ts';
 
 /** A command as a compose file may write it. */
@@ -22,53 +25,102 @@ export interface Start {
 }
 
 const SHELL = /^(ba|a|da)?sh$/;
-/** What comes before the name of a program that a script runs. */
-const BEFORE_PROGRAM = String.raw`(?:^|[;&|]|-\w*c\s+["']|\b(?:exec|then|else|(?:gosu|su-exec)\s+\S+|entrypoint\.sh)\s)\s*(?:[\w/.]*/)?`;
-/** The arguments of a program, up to the end of its command or of the quotes around the script. */
-const ARGUMENTS = String.raw`(?=[\s"']|$)(?:[ \t]*(?:\\[^]|"[^"\n]*"|'[^'\n]*'|(?!\d>)[^\s;&|>#"'\\]))*`;
+/** The words that may stand before a program, and pass all its arguments on. */
+const PREFIX = /^(then|else|do|\{|exec|env|nohup|\w+=.*|.*entrypoint(\.sh)?)$/s;
+/** These do the same, after the name of a user. */
+const AS_USER = /^(gosu|su-exec)$/;
 
 /** Compose would take a single dollar sign for the start of a variable. */
 export const escaped = (word: string): string => word.replaceAll('$', '$$$$');
 
-const isScript = (words: readonly string[]): boolean =>
-  words.some((word, nth) => SHELL.test(basename(word)) && words.slice(nth + 1).some((each) => /^-\w*c$/.test(each)));
+/** Compose turns two dollar signs into one. A filler takes the place of the other, so that all positions stay. */
+const lexWritten = (text: string) => lex(text.replaceAll('$$', '_$$'));
 
-function withinScript(script: Command, program: RegExp, options: readonly string[]): Command | undefined {
-  const call = new RegExp(`${BEFORE_PROGRAM}(?:${program.source})${ARGUMENTS}`, 'gm');
-  const added = (text: string): string =>
-    text.replace(call, (found: string, ...rest: readonly unknown[]) => {
-      const at = Number(rest.find((each) => typeof each === 'number'));
-      // Where the script itself stands in single quotes, an option needs double ones.
-      const isQuoted = typeof script === 'string' && /-\w*c\s+'/.test(text.slice(0, at + found.length));
-      const words = options.map(shellWord).join(' ');
-      return `${found} ${isQuoted ? words.replaceAll("'", '"') : words}`;
-    });
-  const changed = typeof script === 'string' ? added(script) : script.map(added);
-  return String(changed) === String(script) ? undefined : changed;
+/** Whether a text of the files has a password in it, and not only the name of a variable. */
+export function hasPassword(written: Command, known: readonly string[]): boolean {
+  const texts = [written].flat().map((each) => each.replaceAll('$$', '$'));
+  const own = passwordsOfCommand(typeof written === 'string' ? texts.join('') : texts);
+  return own.some((each) => !each.includes('$')) || known.some((each) => texts.join(' ').includes(each));
+}
+
+/** The position of the script among the words, if they start a shell with one. */
+function scriptAmong(words: readonly string[]): number | undefined {
+  const shell = words.findIndex((word) => SHELL.test(basename(word)));
+  const option = words.findIndex((word, nth) => nth > shell && /^-\w*c$/.test(word));
+  return shell < 0 || option < 0 ? undefined : option + 1;
+}
+
+function argumentsOf(command: readonly Token[]): readonly Token[] {
+  return command.filter(({ kind }, nth) => kind === 'word' && command[nth - 1]?.kind !== 'redirection');
+}
+
+function programOf(words: readonly Token[]): string {
+  const isPrefix = ({ text }: Token, nth: number): boolean =>
+    PREFIX.test(text) || [text, words[nth - 1]?.text ?? ''].some((each) => AS_USER.test(basename(each)));
+  return words.find((word, nth) => !isPrefix(word, nth))?.text ?? '';
+}
+
+function withinScript(script: string, isServer: (word: string) => boolean, options: string): string | undefined {
+  const { tokens, isSure } = lexWritten(script);
+  const calls = commandsAmong(tokens)
+    .map(argumentsOf)
+    .filter((words) => isServer(programOf(words)));
+  // Of several calls, one may only prepare the data or start a Sentinel. That cannot be if each ends the script.
+  const areAlternatives = calls.every((words) => words.some(({ text }) => text === 'exec'));
+  if (!isSure || calls.length === 0 || (calls.length > 1 && !areAlternatives)) return undefined;
+  const ends = calls.flatMap((words) => words.at(-1)?.end ?? []);
+  return ends.reduceRight((text, end) => `${text.slice(0, end)} ${options}${text.slice(end)}`, script);
+}
+
+/** The words of a command that is one text. Compose drops all that follows an operator, so there must be none. */
+function plainWordsOf(command: string): readonly Token[] | undefined {
+  const { tokens, isSure } = lexWritten(command);
+  const words = tokens.filter(({ kind, text }) => kind === 'word' || text !== '\n');
+  return isSure && words.every(({ kind }) => kind === 'word') ? words : undefined;
+}
+
+/** Edits the script that is one of the words of a command. */
+function withScriptAt(
+  command: Command,
+  position: number,
+  edit: (script: string, quote?: string) => string | undefined,
+): Command | undefined {
+  if (typeof command !== 'string') {
+    const script = edit(command[position] ?? '');
+    return script === undefined ? undefined : command.with(position, script);
+  }
+  const word = plainWordsOf(command)?.[position];
+  if (word === undefined) return undefined;
+  // Only without escapes is the text between the quotes the script that the shell gets.
+  const [, quote, inner] = /^(["'])((?:(?!\1)[^\\])*)\1$/s.exec(command.slice(word.start, word.end)) ?? [];
+  const script = inner && edit(inner, quote);
+  return script ? `${command.slice(0, word.start + 1)}${script}${command.slice(word.end - 1)}` : undefined;
 }
 
 /**
  * The keys of a service that start its server with these further options. Undefined if something else starts the
- * server, such as a mounted script, or if the result would repeat a password.
+ * server, such as a mounted script, if the command is not understood, or if the result would repeat a password.
  */
 export function withOptions(start: Start, program: RegExp, options: readonly string[]): Launch | undefined {
   const { written, entrypoint, command, passwords } = start;
-  const hasPassword = (text: Command | undefined): boolean => passwords.some((each) => String(text).includes(each));
+  const isServer = (word: string): boolean => new RegExp(`^(?:${program.source})$`).test(basename(word));
+  const words = options.map(shellWord).join(' ');
   const all = [...entrypoint, ...command];
-  if (isScript(all)) {
-    const key = command.length === 0 ? 'entrypoint' : 'command';
-    const script = written[key];
-    const changed = script && !hasPassword(script) ? withinScript(script, program, options) : undefined;
+  const position = scriptAmong(all);
+  if (position !== undefined) {
+    const key = position < entrypoint.length ? 'entrypoint' : 'command';
+    const own = written[key];
+    if (own === undefined || hasPassword(own, passwords)) return undefined;
+    // Where the script itself stands in single quotes, an option needs double ones.
+    const edit = (script: string, quote?: string) =>
+      withinScript(script, isServer, quote === "'" ? words.replaceAll("'", '"') : words);
+    const changed = withScriptAt(own, key === 'command' ? position - entrypoint.length : position, edit);
     return changed === undefined ? undefined : { [key]: changed };
   }
-  const isServer = (word: string): boolean => new RegExp(`^(?:${program.source})$`).test(basename(word));
   const isOfEntrypoint = written.entrypoint === undefined && /^-|\.conf$/.test(command[0] ?? '');
   if (!isOfEntrypoint && !all.slice(0, entrypoint.length + 2).some(isServer)) return undefined;
   const own = written.command ?? command.map(escaped);
-  const words = options.map(shellWord).join(' ');
-  if (!hasPassword(own))
-    return { command: typeof own === 'string' ? `${own.trimEnd()} ${words}` : [...own, ...options] };
-  // The command then stays in the user's file, and a shell appends the options to it.
-  const appending = ['sh', '-c', `exec "$$@" ${words}`, 'sh', ...entrypoint.map(escaped)];
-  return hasPassword(entrypoint) ? undefined : { entrypoint: appending };
+  if (hasPassword(own, passwords)) return undefined;
+  if (typeof own !== 'string') return { command: [...own, ...options] };
+  return plainWordsOf(own) && { command: `${own.trimEnd()} ${words}` };
 }

@@ -3,6 +3,7 @@
  * resolved, and in the long syntax. A few helpers read a service's command, options and number of replicas.
  */
 
+import { lex, substitutionsIn } from '../../../../adapters/stdio/words.ts';
 import { checkOf } from '../../../../fixtures/schemas.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import {
@@ -210,10 +211,23 @@ export const checkProject = checkOf<Project>(
   }).json,
 );
 
+/** Scripts stand within the words of other scripts, as after `su -c`. */
+const DEEPEST_SCRIPT = 4;
+
+function wordsWithin(text: string, depth: number): readonly string[] {
+  if (depth === 0 || !/\s/.test(text)) return [text];
+  const words = lex(text).tokens.filter(({ kind }) => kind === 'word');
+  return words.flatMap((word) => {
+    const scripts = substitutionsIn(word);
+    if (scripts.length === 0) return wordsWithin(word.text, depth - 1);
+    return [word.text, ...scripts.flatMap((each) => wordsWithin(each, depth - 1))];
+  });
+}
+
 /** The words of a service's entry point and command, also those within the script of a shell. */
 export function wordsOf({ entrypoint, command }: Service): readonly string[] {
   const given = [...(entrypoint ?? []), ...(command ?? [])];
-  return given.flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+  return given.flatMap((word) => wordsWithin(word, DEEPEST_SCRIPT));
 }
 
 /** The value of an option in a service's command, written with a space or an equals sign. */
