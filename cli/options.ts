@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { UNCONFINED_VARIABLE } from '../adapters/unconfined.ts';
 import { campaignDefaults } from '../engine/index.ts';
 import { type Profile, profileNames } from '../model/profile.ts';
 import type { Suite } from '../properties/questions/index.ts';
@@ -62,9 +63,17 @@ export function withConventions(command: Command): Command {
   return command.option('--conventions', 'also require what StarRocks does where its documentation leaves a choice');
 }
 
+/** Adds `--allow-unconfined`. */
+export function withUnconfined(command: Command): Command {
+  const text = 'on a disposable machine: run a backup job or a frontend even if it cannot have its sandbox';
+  return command.option('--allow-unconfined', text).on('option:allow-unconfined', () => {
+    process.env[UNCONFINED_VARIABLE] = '1';
+  });
+}
+
 /** Adds `--target` and how it may be treated. */
 export function withTarget(command: Command): Command {
-  return command
+  command
     .option('--target <target>', `the system to test: ${targetForms}`, 'memory')
     .option('--allow-destructive', 'allow the run to change the target: inject faults, drop tables and backends')
     .option('--faults <file>', 'a faults.yaml, which names the programs that inject faults into a running StarRocks')
@@ -77,6 +86,7 @@ export function withTarget(command: Command): Command {
       'commands that the target cannot or must not carry out, separated by commas: query,readReplica',
       commandsValue,
     );
+  return withUnconfined(command);
 }
 
 /** Adds what decides which scenarios are drawn. The default seed is fixed, so that a pipeline sees the same ones every time. */

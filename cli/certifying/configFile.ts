@@ -126,6 +126,8 @@ export function checkedSettings(config: unknown, { options }: Command, hasTarget
     try {
       if (option === undefined)
         throw new UsageError(`unknown option${didYouMean(key, [...plurals.keys(), ...known.keys()])}`);
+      // The file is shared with machines that are not disposable.
+      if (key === 'allowUnconfined') throw new UsageError('only the command line or the environment can allow this');
       if (!isBlank(value)) settings.set(option.attributeName(), valueFor(option, value));
     } catch (error) {
       flaws.push({

@@ -23,7 +23,7 @@ import { withScenario } from '../cases/scenarioOption.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
-import { type DrawOptions, type ProfileOptions, withDrawing, withFormat, withProfile, withTime } from '../options.ts';
+import { type DrawOptions, type ProfileOptions, withDrawing, withFormat, withProfile, withTime, withUnconfined } from '../options.ts';
 import { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions, withReporters } from '../reporting.ts';
 import type { TargetSpec } from '../targets/target.ts';
@@ -90,7 +90,7 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
   withReporters(command, 'html and junit are always written; by default in GitHub Actions also sarif and github');
-  withScenario(withNemesis(command));
+  withUnconfined(withScenario(withNemesis(command)));
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if ([options.base, options.target].some((each) => each?.startsWith('system:'))) {
       const { compareStores } = await import('../../extensions/systems/cli/compare.ts');

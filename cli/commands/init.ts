@@ -82,7 +82,7 @@ function initBackup(folder: string, context: Context, format: InitOptions['forma
   const next = [
     '',
     'Choose the job that is most like yours, check it, and then put your own commands into its job.yaml.',
-    'Files into an S3 bucket (needs bash, tar and curl):',
+    'Files into an S3 bucket (needs Linux, bash, tar and curl):',
     check('.'),
     'Files into a folder (needs Linux and perl, and strace for power cuts):',
     check('folder'),
@@ -92,7 +92,6 @@ function initBackup(folder: string, context: Context, format: InitOptions['forma
     check('mysql'),
     'SQLite into a folder (also needs sqlite3):',
     check('sqlite'),
-    'If the kit warns that a job has no fence, the job can change your real files.',
   ];
   print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
 }

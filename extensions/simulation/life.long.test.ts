@@ -84,14 +84,15 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
-test('where it cannot be confined, the user is told before it starts, and can have the start refused', async () => {
+test('where it cannot be confined, it starts only if the user allows that, and after a warning', async () => {
   for (const name of ['unshare', 'bwrap']) writeFileSync(join(root, name), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
   vi.stubEnv('PATH', `${root}:${process.env.PATH}`);
   const folder = folderThat(`touch ${root}/started; exit 3`);
   const reported: unknown[] = [];
   const tell = (line: string) => reported.push({ line, hasStarted: existsSync(join(root, 'started')) });
 
-  await expect(startFrontend(folder, { mustBeConfined: true })).rejects.toThrow(/cannot be confined.*not started/);
+  await expect(startFrontend(folder, { tell })).rejects.toThrow(/cannot be confined.*not started/);
+  vi.stubEnv('TABLETPROOF_ALLOW_UNCONFINED', '1');
   await expect(startFrontend(folder, { tell })).rejects.toThrow('exit code 3');
 
   expect(reported).toEqual([{ line: expect.stringContaining('cannot be confined'), hasStarted: false }]);

@@ -1,4 +1,5 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { UNCONFINED_VARIABLE } from '../../../adapters/unconfined.ts';
 import { confinement } from './confinement.ts';
 
 /** A machine on which the commands that match fail. */
@@ -23,6 +24,9 @@ test.each([
 ])('where %s fails, warning and refusal name the cure', (pattern, cure) => {
   const tell = vi.fn();
 
+  expect(() => confinement({ tell }, failing(pattern))).toThrow(new RegExp(`${cure}.*--allow-unconfined`));
+  vi.stubEnv(UNCONFINED_VARIABLE, '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   expect(confinement({ tell }, failing(pattern))).toEqual([]);
   expect(tell).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(cure));
   expect(() => confinement({ mustBeConfined: true }, failing(pattern))).toThrow(cure);

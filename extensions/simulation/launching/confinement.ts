@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { TargetError } from '../../../adapters/adapter.ts';
+import { mayRunUnconfined, TO_RUN_UNCONFINED } from '../../../adapters/unconfined.ts';
 
 /** What happens where a frontend cannot be confined. */
 export interface ConfinementOptions {
-  /** The frontend is not started unless it gets a network of its own. */
+  /** The frontend is not started unless it gets a network of its own, even if the user has allowed unconfined runs. */
   readonly mustBeConfined?: boolean;
   /** Receives warnings for the user. */
   readonly tell?: (line: string) => void;
@@ -26,19 +27,23 @@ const confinements = [
 ];
 
 const EXPOSED =
-  'It is started all the same, and listens on all interfaces. Root gets a password, but its Thrift and journal ports take none. ' +
-  'To refuse such a start, add the parameter confined to the target';
+  'It is started all the same, and listens on all interfaces. Root gets a password, but its Thrift and journal ports take none';
 
 /**
- * The words before a command that give it a network of its own. Where that cannot be had there are none, and the user is told the cure.
+ * The words before a command that give it a network of its own. There are none if that cannot be had, and the user has allowed it.
  * @param succeeds tries a command
- * @throws TargetError `unable` instead, if the frontend must be confined
+ * @throws TargetError `unable` with the cure, if the frontend cannot be confined and may not run so
  */
 export function confinement({ mustBeConfined, tell }: ConfinementOptions, succeeds = endsWell): readonly string[] {
   const found = confinements.find((words) => succeeds([...words, 'true']));
   if (found !== undefined) return found;
   const why = `the frontend cannot be confined here, since ${obstacle(succeeds)}`;
   if (mustBeConfined === true) throw new TargetError('unable', `${why}. It was not started`);
+  if (!mayRunUnconfined())
+    throw new TargetError(
+      'unable',
+      `${why}. It was not started, since it would listen on all interfaces without a password. ${TO_RUN_UNCONFINED}`,
+    );
   tell?.(`${why}. ${EXPOSED}`);
   return [];
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { closeServer } from '../../../../../adapters/loopback.ts';
 import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
+import { UNCONFINED_VARIABLE } from '../../../../../adapters/unconfined.ts';
 import { locate } from '../../../../host/processes/guard.ts';
 import { allowsFence, jobOf, opened, outcomeOf, outputOf } from '../../../testing/jobFiles.ts';
 
@@ -123,8 +124,15 @@ describe.runIf(await allowsFence())('a job in a fence', { tags: 'long' }, () => 
     expect([await job.unlock?.(), await job.unlock?.()]).toEqual(['02:74:70:00:00:01\n', '02:74:70:00:00:01\n']);
   });
 
-  test('keeps its overlay where it cannot have processes of its own, and the kit warns', async () => {
+  test('is refused where it cannot have an overlay', async () => {
+    refuse('mount', '*"-t overlay"*');
+    await expect(outputOf(':')).rejects.toThrow(/none of its commands was run.*no overlay.*--allow-unconfined/);
+  });
+
+  test('is refused where it cannot have processes of its own, and keeps its overlay if that is allowed', async () => {
     refuse('mount', '*"-t proc"*');
+    await expect(outputOf(':')).rejects.toThrow(/could signal this machine's processes.*--allow-unconfined/);
+    vi.stubEnv(UNCONFINED_VARIABLE, '1');
     const warn = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     onTestFinished(() => warn.mockRestore());
     const script = `[ -e /proc/$$/fd ] && [ ! -w /proc/sys/vm/drop_caches ] && echo a >$BACKUP_DIR/a && ls /backup`;

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { closeServer, listen } from '../../../../../adapters/loopback.ts';
 import { tempFolder } from '../../../../../adapters/testing/cleanup.ts';
+import { UNCONFINED_VARIABLE } from '../../../../../adapters/unconfined.ts';
+import { tabletproof } from '../../../../../cli/testing/judging.ts';
 import { allowsFence, jobOf, opened, outputOf } from '../../../testing/jobFiles.ts';
 
 /** A project with a job's folder, in which and above which there are files that say "real". */
@@ -68,6 +70,19 @@ describe.runIf(await allowsFence())('in a fence', { tags: 'long' }, () => {
     expect(await outputOf('PATH=/usr/bin:/bin date +%m-%d; /bin/date +%m-%d')).toBe('12-24\n12-24\n');
   });
 
+  test('a job sees the hidden files of the home only if they are programs, or its file names them', async () => {
+    const home = tempFolder();
+    for (const folder of ['.aws', '.tools/bin']) mkdirSync(join(home, folder), { recursive: true });
+    const names = ['.aws/credentials', '.pgpass', '.given', '.tools/bin/tool', 'script'];
+    for (const name of names) writeFileSync(join(home, name), `${name} `);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('HOME', home);
+    const paths = { [`${home}/.given`]: `${home}/.given` };
+    const script = `cd ${home}; cat ${names.join(' ')} 2>/dev/null; :`;
+    expect(await outputOf(script, { paths })).toBe('.given .tools/bin/tool script ');
+    expect(names.filter((name) => !existsSync(join(home, name)))).toEqual([]);
+  });
+
   test('a job inherits no credentials and reaches no port', async () => {
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('AWS_PROFILE', 'production');
@@ -90,16 +105,45 @@ describe.runIf(process.platform === 'linux')('where namespaces are not allowed',
     return warn;
   }
 
-  test('a job changes only a copy of its folder, and the warning names the remedy', async () => {
+  /** A job each of whose commands deletes a real file. */
+  function deletingJob() {
+    const { root, folder } = project();
+    const command = `rm ${root}/above`;
+    const keys = { keep: 1, keepDays: 7, setup: command, backup: command, list: command, restore: command };
+    writeFileSync(join(root, 'job.yaml'), JSON.stringify(keys));
+    const words = ['--target', `system:${root}/job.yaml`];
+    return { words, out: join(folder, 'out'), hasRun: () => !existsSync(join(root, 'above')) };
+  }
+
+  test.each(['certify', 'doctor'])('%s runs no command of a job, and says how to allow the sandbox', async (name) => {
+    forbidNamespaces();
+    const { words, out, hasRun } = deletingJob();
+    const ended = await tabletproof([name, ...words, ...(name === 'certify' ? ['--out', out] : [])]);
+    expect(ended.code).not.toBe(0);
+    expect(ended.out + ended.err).toMatch(/apparmor_restrict_unprivileged_userns=0.*--allow-unconfined/s);
+    expect(hasRun()).toBe(false);
+  });
+
+  test('with --allow-unconfined, the commands run', async () => {
+    forbidNamespaces();
+    vi.stubEnv(UNCONFINED_VARIABLE, '');
+    const { words, hasRun } = deletingJob();
+    await tabletproof(['doctor', ...words, '--allow-unconfined']);
+    expect(hasRun()).toBe(true);
+  });
+
+  test('an unconfined job changes only a copy of its folder, and the warning names the remedy', async () => {
     const warn = forbidNamespaces();
+    vi.stubEnv(UNCONFINED_VARIABLE, '1');
     const { folder, contents } = project();
     expect(await outputOf('rm dumps/old && : >log; cat ../../above', {}, folder)).toBe('real');
     expect(contents()).toBe('real,real,real');
     expect(warn.mock.calls.join()).toMatch(/not permitted.*apparmor_restrict_unprivileged_userns=0/);
   });
 
-  test.each([{ paths: { '/backup': 'scratch' } }, { source: 'postgres' }])('%j is refused', async (keys) => {
+  test.each([{ paths: { '/backup': 'scratch' } }, { source: 'postgres' }])('%j is always refused', async (keys) => {
     forbidNamespaces();
+    vi.stubEnv(UNCONFINED_VARIABLE, '1');
     await expect(outputOf(':', keys)).rejects.toThrow(/job.yaml:6\) needs an overlay/);
   });
 });

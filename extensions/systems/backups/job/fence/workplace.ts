@@ -1,14 +1,16 @@
 /**
  * Sets up the folders and the isolation in which the commands of a backup job run. The job gets Linux namespaces
- * (`fence.ts`) and a discardable view of the machine's files (`overlay.ts`) where the machine allows them, and
- * otherwise the user gets a warning.
+ * (`fence.ts`) and a discardable view of the machine's files (`overlay.ts`). Where the machine does not allow them, the
+ * job is refused, unless the user has allowed an unconfined run.
  */
 
 import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
+import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { makeFolders } from '../../../../../adapters/folders.ts';
 import { listen } from '../../../../../adapters/loopback.ts';
+import { mayRunUnconfined, TO_RUN_UNCONFINED } from '../../../../../adapters/unconfined.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { Scope } from '../../../../host/processes/scope.ts';
@@ -19,9 +21,12 @@ import { command } from './kernelFolders.ts';
 import { entryAt } from './layout.ts';
 import { mirror } from './mirror.ts';
 import { Overlay } from './overlay.ts';
+import { hidingCommands, privatePaths } from './privateFiles.ts';
 
 /** What only an overlay protects. */
 const EXPOSED = 'files, devices, processes and services';
+const OVERLAY_REMEDY = 'The overlay needs Linux 5.11, or else root with the right to mount';
+const PROC_REMEDY = 'Start a container that runs the kit with `--security-opt systempaths=unconfined`';
 
 /** The folders and namespaces of one open job. */
 export class Workplace {
@@ -53,7 +58,7 @@ export class Workplace {
     if (hasDatabase(loaded.job)) for (const folder of [processes.root, this.#shared]) chmodSync(folder, 0o711);
   }
 
-  /** @throws JobError if the job needs an overlay, and the machine allows none. */
+  /** @throws JobError if the machine cannot confine the job, and the job may not or cannot run without that. */
   static async open(loaded: LoadedJob, processes: Processes): Promise<Workplace> {
     const place = new Workplace(loaded, processes);
     const [socket] = place.sockets;
@@ -64,6 +69,7 @@ export class Workplace {
     await place.#buildFence();
     if (place.overlay === undefined) place.#doWithoutOverlay();
     else {
+      await place.#hidePrivateFiles(place.overlay);
       await place.#discardSystemLog(place.overlay);
       await place.#attachPaths(place.overlay);
     }
@@ -82,9 +88,13 @@ export class Workplace {
 
   /** The Unix sockets of the machine that `paths` gives the job. */
   get sockets(): readonly string[] {
+    return this.#givenFiles.map(withoutLinks).filter((path) => entryAt(path)?.isSocket());
+  }
+
+  /** What `paths` gives the job of the machine's own files. */
+  get #givenFiles(): readonly string[] {
     const files = this.#paths().filter(({ target }) => !Object.values<string>(pathRoles).includes(target));
-    const targets = files.map(({ target }) => withoutLinks(resolve(this.cwd, target)));
-    return targets.filter((path) => entryAt(path)?.isSocket());
+    return files.map(({ target }) => resolve(this.cwd, target));
   }
 
   /** A folder that the kit and the job both see, created if need be. */
@@ -158,9 +168,7 @@ export class Workplace {
     const fence = await Fence.open();
     if (typeof fence === 'string') {
       this.fenceProblem = this.overlayProblem = fence;
-      this.warnings.push(
-        `the job can reach this machine's network, and change its ${EXPOSED} (${fence}). ${FENCE_REMEDY}`,
-      );
+      this.#expose(`reach this machine's network, and change its ${EXPOSED} (${fence})`, FENCE_REMEDY);
       return;
     }
     this.fence = fence;
@@ -169,18 +177,30 @@ export class Workplace {
       this.overlay = await Overlay.build(fence, {
         workshop: realpathSync(this.processes.folder('overlay')),
         shared: this.#shared,
-        writable: [this.cwd, this.home, this.tmp, ...this.#paths().map(({ path }) => dirname(path))],
+        writable: [this.cwd, this.home, this.tmp, withoutLinks(homedir()), ...this.#paths().map(({ path }) => dirname(path))],
         hidden: source === undefined ? [] : [source],
         sockets: this.sockets,
       });
-      if (!this.overlay.hasOwnProcesses)
-        this.warnings.push("the job can signal this machine's processes, since no /proc can be mounted for it");
     } catch (error) {
       // A run that has ended meanwhile says nothing about what the machine allows.
       Scope.expectOpen();
       this.overlayProblem = `no overlay: ${messageOf(error)}`;
-      this.warnings.push(`the job can change this machine's ${EXPOSED} (${this.overlayProblem})`);
+      this.#expose(`change this machine's ${EXPOSED} (${this.overlayProblem})`, OVERLAY_REMEDY);
     }
+    if (this.overlay?.hasOwnProcesses === false)
+      this.#expose("signal this machine's processes, since no /proc can be mounted for it", PROC_REMEDY);
+  }
+
+  /** Every gap in the sandbox passes through here, before any command of the job has run. */
+  #expose(ability: string, remedy: string): void {
+    if (!mayRunUnconfined())
+      throw new JobError(`none of its commands was run, because it could ${ability}. ${remedy}. ${TO_RUN_UNCONFINED}`);
+    this.warnings.push(`the job can ${ability}. ${remedy}`);
+  }
+
+  #hidePrivateFiles(overlay: Overlay): Promise<void> {
+    const needed = [this.loaded.folder, this.processes.root, ...this.#givenFiles];
+    return overlay.furnish(hidingCommands(privatePaths(needed)));
   }
 
   #doWithoutOverlay(): void {
