@@ -22,7 +22,7 @@ export interface ConfigItem {
 }
 
 /** A number of the profile in the unit of its item. */
-interface ProfileNumber {
+export interface ProfileNumber {
   readonly read: (profile: Profile) => number;
   readonly change: (profile: Profile, value: number) => Partial<Profile>;
 }
@@ -119,7 +119,7 @@ const items = [
 export const configItems: readonly ConfigItem[] = items;
 
 /** An item that gives a number of the profile. Its names are literal types, so that the compiler can check a user's keys. */
-type NumberItem<Name extends string, Alias extends string> = ConfigItem & {
+export type NumberItem<Name extends string, Alias extends string> = ConfigItem & {
   readonly name: Name;
   readonly alias?: Alias;
   readonly number: ProfileNumber;
