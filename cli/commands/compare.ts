@@ -23,7 +23,15 @@ import { withScenario } from '../cases/scenarioOption.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
-import { type DrawOptions, type ProfileOptions, withDrawing, withFormat, withProfile, withTime, withUnconfined } from '../options.ts';
+import {
+  type DrawOptions,
+  type ProfileOptions,
+  withDrawing,
+  withFormat,
+  withProfile,
+  withTime,
+  withUnconfined,
+} from '../options.ts';
 import { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, type ReportingOptions, withReporters } from '../reporting.ts';
 import type { TargetSpec } from '../targets/target.ts';

@@ -3,6 +3,7 @@
  * in the first run, before any fault, is reported as a `JobError` with hints at the likely cause.
  */
 
+import { homedir } from 'node:os';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { ComparedSnapshot } from '../driver.ts';
 import { hasRealTime } from './clock.ts';
@@ -118,6 +119,8 @@ export class JobCommands {
   #hintFor(error: unknown): string {
     if (this.loaded.job.source === 'file' && messageOf(error).includes('not a database'))
       return '. For a live SQLite database, say `source: sqlite`';
+    if (this.place.overlay !== undefined && messageOf(error).includes(`${homedir()}/.`))
+      return '. The job does not see the hidden files of your home. Give it one for the test, as by `paths: {/root/.key: ./test.key}`';
     if (this.place.overlay === undefined || !OF_A_SERVICE.test(messageOf(error))) return '';
     return '. In its fence, the job reaches no service of this machine. Replace the command, as by `paths: {/usr/bin/systemctl: /bin/true}`';
   }

@@ -27,7 +27,7 @@ test.each([
   expect(ownPrefix(written, listed)).toBe(prefix);
 });
 
-describe.runIf(process.platform === 'linux')('a job that writes to a bucket', { tags: 'long' }, () => {
+describe.runIf(await allowsFence())('a job that writes to a bucket', { tags: 'long' }, () => {
   test('finds checksums and conditions honoured, and all times told by its own clock', async () => {
     const script = `s3() { curl -sS "\${@:2}" "$AWS_ENDPOINT_URL/$BUCKET/$1"; }; status() { s3 "$@" -o /dev/null -w '%{http_code} '; }
       status a -X PUT -d x -H 'x-amz-checksum-crc32: AAAAAA=='
@@ -104,8 +104,7 @@ describe.runIf(process.platform === 'linux')('a job that writes to a bucket', { 
     expect(await outcomeOf(keys, 'refuse each request once')).toMatch(/deny 1 deletion; .* can no longer be restored/);
   });
 
-  test('is told that its database lies behind the fence', async ({ skip }) => {
-    if (!(await allowsFence())) skip();
+  test('is told that its database lies behind the fence', async () => {
     const backup = ': </dev/tcp/127.0.0.1/5432';
     expect(await outcomeOf({ ...overwriting, backup }, 'a rotation')).toMatch(/outside its fence.*`source: postgres`/);
   });

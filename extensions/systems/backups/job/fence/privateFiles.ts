@@ -5,7 +5,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, delimiter, join, resolve } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { command } from './kernelFolders.ts';
 import { entryAt } from './layout.ts';
 import { isWithin, pathsIn } from './mirror.ts';
@@ -13,7 +13,8 @@ import { isWithin, pathsIn } from './mirror.ts';
 /** Where Docker, Kubernetes and systemd hand secrets to the program that runs the kit. */
 const OF_SERVICES = ['/run/secrets', '/run/credentials'];
 
-const withRealPath = (path: string): readonly string[] => (existsSync(path) ? [path, realpathSync(path)] : []);
+const realPaths = (paths: readonly string[]): readonly string[] =>
+  paths.filter(existsSync).map((path) => realpathSync(path));
 
 /**
  * The hidden entries of the user's home, such as `.aws` and `.pgpass`, and the secrets of services. Folders with
@@ -24,12 +25,15 @@ const withRealPath = (path: string): readonly string[] => (existsSync(path) ? [p
 export function privatePaths(needed: readonly string[]): readonly string[] {
   const { PATH = '', LD_LIBRARY_PATH = '', JAVA_HOME = '' } = process.env;
   const programs = [PATH, LD_LIBRARY_PATH, JAVA_HOME].flatMap((list) => list.split(delimiter)).filter(Boolean);
-  const reached = [...needed, ...programs, process.execPath].flatMap((path) => withRealPath(resolve(path)));
+  const reached = realPaths([...needed, ...programs, process.execPath]);
   const isNeeded = (entry: string): boolean =>
-    existsSync(join(entry, 'bin')) ||
-    withRealPath(entry).some((form) => reached.some((path) => isWithin(path, form)));
-  const ofHome = pathsIn(homedir()).filter((path) => basename(path).startsWith('.'));
-  return [...ofHome, ...OF_SERVICES].filter((path) => existsSync(path) && !isNeeded(path));
+    existsSync(join(entry, 'bin')) || reached.some((path) => isWithin(path, entry));
+  const entries = realPaths([homedir()]).flatMap((home) => {
+    const hidden = pathsIn(home).filter((path) => basename(path).startsWith('.'));
+    // A link that leaves the home may lead to something that every program needs.
+    return realPaths(hidden).filter((path) => path !== home && isWithin(path, home));
+  });
+  return [...new Set([...entries, ...realPaths(OF_SERVICES)])].filter((path) => !isNeeded(path));
 }
 
 /** The script that makes these folders empty and removes these files. It must run within the overlay. */

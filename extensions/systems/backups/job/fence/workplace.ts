@@ -6,7 +6,6 @@
 
 import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { makeFolders } from '../../../../../adapters/folders.ts';
 import { listen } from '../../../../../adapters/loopback.ts';
@@ -177,7 +176,7 @@ export class Workplace {
       this.overlay = await Overlay.build(fence, {
         workshop: realpathSync(this.processes.folder('overlay')),
         shared: this.#shared,
-        writable: [this.cwd, this.home, this.tmp, withoutLinks(homedir()), ...this.#paths().map(({ path }) => dirname(path))],
+        writable: [this.cwd, this.home, this.tmp, ...this.#paths().map(({ path }) => dirname(path))],
         hidden: source === undefined ? [] : [source],
         sockets: this.sockets,
       });
