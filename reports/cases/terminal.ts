@@ -1,9 +1,9 @@
 /** A report as a terminal shows it: the first screen, or with `--verbose` all of it. */
 import { join } from 'node:path';
 import { alignedTable, fittedTable } from '../formats/alignedTable.ts';
-import { LONGEST_TEXT, plain } from '../text.ts';
+import { LONGEST_TEXT, plain, showable } from '../text.ts';
 import { wrapped } from '../wrapping.ts';
-import { changeText } from './changes.ts';
+import { changeText, codeOf, stepLists } from './changes.ts';
 import { briefOf, changesComeFirst, changesFileUse, gapLines } from './firstScreen.ts';
 import { incidentTables } from './incidents.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
@@ -50,7 +50,14 @@ function changeTexts(report: CaseReport, layout: Layout): readonly string[] {
   const after = [...items(remarks), ...(file ? [...items([file.purpose]), `  ${plain(file.line, LONGEST_TEXT)}`] : [])];
   const blocks =
     heads === undefined ? [[...list, ...after]] : [list, [fittedTable(heads, rows, layout.columns)], after];
-  return blocks.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
+  const steps = stepLists(report.changes).map(([lead, own]) => [
+    ...items([lead]),
+    ...own.flatMap((step, nth) => [
+      ...items([`${nth + 1}. ${step.text}`]),
+      ...codeOf(step).map((line) => `     ${showable(line)}`),
+    ]),
+  ]);
+  return [...blocks, ...steps].filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
 }
 
 function firstScreen(report: CaseReport, layout: Layout): readonly string[] {

@@ -7,7 +7,7 @@ import { keptBlocks, listBlocks } from '../markdown.ts';
 import type { PromiseGroup } from '../outline/promises.ts';
 import { subjectExtent } from '../subjects.ts';
 import { codeBlock, LONGEST_TEXT, markdown, markdownTable, plain } from '../text.ts';
-import { changeText } from './changes.ts';
+import { type ChangeStep, changeText, codeOf, stepLists } from './changes.ts';
 import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
 import { changesFileUse } from './firstScreen.ts';
 import { HIT_LEGEND, hitTable } from './hits.ts';
@@ -209,12 +209,20 @@ export function noteText({ heading, failure, command }: ReportedFinding): string
   return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
+function stepItem(step: ChangeStep, nth: number): string {
+  const code = codeOf(step);
+  const block = code.length > 0 ? `\n${codeBlock(step.command ? 'sh' : 'yaml', code)}` : '';
+  return `${nth + 1}. ${markdown(step.text)}${block.replaceAll('\n', '\n    ')}`;
+}
+
 function changeBlocks(report: CaseReport): readonly string[] {
   const { proposed = [], trial: [heads, ...rows] = [], remarks = [] } = report.changes ?? {};
   const file = changesFileUse(report);
+  const lists = report.changes ? stepLists(report.changes) : [];
   return [
     ...listBlocks('What to change', [...proposed.map(changeText), ...remarks]),
     ...(heads === undefined ? [] : [tableMarkdown([heads, rows])]),
+    ...lists.flatMap(([lead, steps]) => [markdown(lead), steps.map(stepItem).join('\n')]),
     ...(file === undefined ? [] : [markdown(file.purpose), codeBlock('sh', [file.line])]),
   ];
 }

@@ -1,25 +1,44 @@
 /**
- * Says what to change after a search on a store. For a compose file it proposes settings, tries them, measures their
- * price, and writes them as a file to merge. For any store it names the budget that would accept a loss.
+ * Says what to change after a search on a store. For a compose file it proposes settings, tries them, and measures their
+ * price. Only what has also passed its rehearsal on a cluster with data becomes a file to merge, or numbered steps. For
+ * any store it names the budget that would accept a loss.
  */
 
 import { distinctBy } from '../../../model/util/lists.ts';
-import type { Change, ChangeRequest, Changes } from '../../../reports/cases/changes.ts';
+import type { ChangeRequest, Changes } from '../../../reports/cases/changes.ts';
 import type { Searched } from '../../../reports/cases/kind.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
+import { placeOf } from '../compose/file/read.ts';
 import type { FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
-import { volumesForMemory } from './containers.ts';
+import { foldersInContainer, foldersInMemory, volumesForMemory } from './containers.ts';
 import { type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
+import { type Migration, migrationOf, needsSteps, stepsOf, undoingStepsOf } from './migration.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
-import { isMergeable, nodesOf, type Proposal, saferFile } from './saferFile.ts';
+import { isMergeable, nodesOf, nodesOutOfReach, type Proposal, saferFile, serviceOf } from './saferFile.ts';
 import { type Site, siteOf } from './site.ts';
-import { type Outcome, type Price, smallestChange, type TrialOptions, Trials, titleOf } from './trials.ts';
+import {
+  type Outcome,
+  type Price,
+  type Problem,
+  smallestChange,
+  type TrialOptions,
+  Trials,
+  titleOf,
+} from './trials.ts';
 
 /** The table of the trial has a column for so many harms. */
 const SHOWN_HARMS = 2;
 
-const NOT_TRIED: Outcome = { accepted: [], ended: [], stayed: new Map() };
+/** All that the trials have shown. */
+interface Tried {
+  readonly outcome: Outcome;
+  readonly trial?: Changes['trial'];
+  /** What has gone wrong when the accepted proposals were rehearsed. */
+  readonly problem?: Problem | undefined;
+}
+
+const NOT_TRIED: Tried = { outcome: { accepted: [], ended: [], stayed: new Map() } };
 
 /** How changes are sought. */
 export type ChangeOptions = TrialOptions & ChangeRequest;
@@ -30,12 +49,24 @@ function instructionFor(site: Site, proposal: Proposal): string {
   if (proposal.place !== undefined) return `use ${proposal.title} ${proposal.place}`;
   if (proposal.keys !== undefined) return `give ${where} ${proposal.title}`;
   const setting = `set ${proposal.title} on ${where}`;
-  if (isMergeable(site, proposal)) return setting;
-  return `${setting}, in the script or the configuration file with which the server is started; a merged file cannot add it`;
+  const places = nodesOutOfReach(site, proposal).map((node) =>
+    placeOf(site.cluster.files, `/services/${serviceOf(site, node)}`),
+  );
+  if (places.length === 0) return setting;
+  return `${setting}, by hand, where the server is started (${listed([...new Set(places)])}). The kit edits no mounted script, no command that it is unsure of, and none with a password`;
 }
 
-function cautionsOf(proposals: readonly Proposal[]): readonly string[] {
-  return [...new Set(proposals.flatMap(({ caution }) => caution ?? []))];
+/** What would cost data if these proposals were applied without the steps of a migration. */
+function cautionsOf(site: Site, proposals: readonly Proposal[]): readonly string[] {
+  const erased = [...new Set(proposals.flatMap(nodesOf))].flatMap((node) =>
+    [...foldersInContainer(site, node), ...foldersInMemory(site, node)].map((folder) => `${folder} of ${node}`),
+  );
+  return [
+    ...new Set(proposals.flatMap(({ caution }) => caution ?? [])),
+    ...(erased.length > 0
+      ? [`Any change to a service erases the data that no volume holds, so first save ${listed(erased)}.`]
+      : []),
+  ];
 }
 
 function oneForEachScenario(harms: readonly Harm[]): readonly Harm[] {
@@ -86,11 +117,14 @@ function remarksOnRest(site: Site, rest: readonly Harm[], { stayed }: Outcome): 
   const whens = (some: readonly Harm[]): string => listed([...new Set(some.map(({ when }) => when))]);
   const hopeless = rest.filter(isOfFailover);
   const unknown = rest.filter((harm) => !isOfFailover(harm) && !stayed.has(harm));
-  const inVain = [...stayed].map(([{ when }, { proposals, problem }]) =>
-    problem.isAnotherViolation
-      ? `${titleOf(proposals)} showed no loss ${when}, but its trial ended on another violation: ${problem.text}.`
-      : `${titleOf(proposals)} did not help ${when}: ${problem.text}.`,
-  );
+  const inVain = [...stayed].map(([{ when }, { proposals, problem }]) => {
+    const results: Record<Problem['is'], string> = {
+      refuted: `did not help ${when}`,
+      'another violation': `showed no loss ${when}, but its trial ended on another violation`,
+      'not tried': 'could not be tried',
+    };
+    return `${titleOf(proposals)} ${results[problem.is]}: ${problem.text}.`;
+  });
   return [
     ...(hopeless.length > 0 ? [`No setting ends the loss ${whens(hopeless)}: ${failoverLoses}.`] : []),
     ...new Set(inVain),
@@ -103,14 +137,16 @@ async function tryOut(
   harms: readonly Harm[],
   mergeable: (harm: Harm) => readonly Proposal[],
   options: TrialOptions,
-) {
+): Promise<Tried> {
+  if (harms.flatMap(mergeable).length === 0) return NOT_TRIED;
   const trials = new Trials(site, options);
   try {
     const outcome = await smallestChange(harms, mergeable, trials, options.isOver);
     if (outcome.accepted.length === 0) return { outcome };
     const needsReplicas = outcome.accepted.some(({ against }) => against.includes('too few copies'));
     const after = await trials.priceOf(outcome.accepted, needsReplicas);
-    return { outcome, trial: trialTable(outcome, await trials.priceOf([], needsReplicas), after) };
+    const problem = await trials.problemOfRehearsing(migrationOf(site, outcome.accepted));
+    return { outcome, problem, trial: trialTable(outcome, await trials.priceOf([], needsReplicas), after) };
   } finally {
     await trials.close();
   }
@@ -130,6 +166,23 @@ function proposalsAt(site: Site): readonly Proposal[] {
   ];
 }
 
+function remarkOnRehearsal({ accepted }: Outcome, { is, text }: Problem): string {
+  const result = is === 'not tried' ? 'could not be tried on' : 'is not safe to apply to';
+  return `${titleOf(accepted)} ended the harm on empty volumes, but ${result} a deployment that has data: ${text}.`;
+}
+
+/** A change that needs steps is in no file, since somebody would merge that file without them. */
+function handover(site: Site, migration: Migration, fileName: string): Pick<Changes, 'file' | 'steps' | 'undoing'> {
+  const { proposals } = migration;
+  if (needsSteps(migration)) return { steps: stepsOf(site, migration), undoing: undoingStepsOf(site, migration) };
+  const comment = [
+    ...proposals.map((each) => `Tried: ${instructionFor(site, each)}`),
+    ...proposals.flatMap(({ note }) => note ?? []),
+    'Copy this into your own compose file. A later run replaces or removes this one.',
+  ];
+  return { file: { name: fileName, text: saferFile(site, proposals, comment) } };
+}
+
 async function changesAt(site: Site, record: Searched, options: ChangeOptions): Promise<Changes> {
   const { deployment } = site;
   const harms = harmsIn(record, deployment.hasFailover);
@@ -140,38 +193,35 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
     ),
   ];
   const mergeable = (harm: Harm) => proposalsFor(harm).filter((each) => isMergeable(site, each));
-  const { outcome, trial } = options.mayTry ? await tryOut(site, harms, mergeable, options) : { outcome: NOT_TRIED };
+  const { outcome, trial, problem } = options.mayTry ? await tryOut(site, harms, mergeable, options) : NOT_TRIED;
 
   const open = harms.filter((harm) => !outcome.ended.includes(harm));
   const untriedFor = (harm: Harm): readonly Proposal[] => {
     const last = outcome.stayed.get(harm);
-    if (last?.problem.isAnotherViolation) return last.proposals;
+    if (last?.problem.is === 'another violation') return last.proposals;
     return proposalsFor(harm)
       .filter((each) => last === undefined || !isMergeable(site, each))
       .slice(0, 1);
   };
-  const proposals = [...new Set([...outcome.accepted, ...open.flatMap(untriedFor)])];
-  const proposed = proposals.map(
-    (each): Change => ({ what: instructionFor(site, each), isTried: outcome.accepted.includes(each) }),
+  const migration = migrationOf(site, problem === undefined ? outcome.accepted : []);
+  const unrehearsed = problem?.is === 'not tried' ? outcome.accepted : [];
+  const untried = [...new Set([...unrehearsed, ...open.flatMap(untriedFor)])].filter(
+    (each) => !migration.proposals.includes(each),
   );
+  const proposals = [...migration.proposals, ...untried];
   const rest = open.filter((harm) => untriedFor(harm).length === 0);
-  // A change with a caution is harmful to merge into a deployment that has data.
-  const merged = cautionsOf(outcome.accepted).length > 0 ? [] : outcome.accepted;
-  const comment = merged.map(
-    (each) => `${outcome.accepted.includes(each) ? 'Tried' : 'Untried'}: ${instructionFor(site, each)}`,
-  );
   return {
-    proposed,
+    proposed: proposals.map((each) => ({ what: instructionFor(site, each), isTried: !untried.includes(each) })),
     trial,
     remarks: [
+      ...(problem === undefined ? [] : [remarkOnRehearsal(outcome, problem)]),
+      ...cautionsOf(site, problem === undefined ? untried : [...outcome.accepted, ...untried]),
+      ...new Set(proposals.flatMap(({ note }) => note ?? [])),
       ...remarksOnTrial(outcome),
       ...remarksOnRest(site, rest, outcome),
       ...budgetRemarks(rest.flatMap(({ row }) => row ?? [])),
-      ...cautionsOf(proposals),
     ],
-    ...(merged.length > 0 && {
-      file: { name: options.fileName, text: saferFile(site, merged, [...comment, ...cautionsOf(merged)]) },
-    }),
+    ...(migration.proposals.length > 0 && handover(site, migration, options.fileName)),
   };
 }
 

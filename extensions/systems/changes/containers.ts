@@ -1,8 +1,7 @@
-/** Proposes the changes that concern the containers, and not the servers in them: volumes and restart policies. */
+/** Proposes the changes that concern the containers, and not the servers in them: volumes for their data. */
 
 import { isForData, memoryFoldersOf, normalized } from '../compose/copy/dataFolders.ts';
-import { restartsOf } from '../compose/file/restartPolicy.ts';
-import { type Proposal, serviceOf } from './saferFile.ts';
+import { nodesOf, type Proposal, serviceOf } from './saferFile.ts';
 import type { Site } from './site.ts';
 
 function volumesAt(site: Site, title: string, foldersOf: (node: string) => readonly string[]): Proposal | undefined {
@@ -22,40 +21,30 @@ function volumesAt(site: Site, title: string, foldersOf: (node: string) => reado
   return {
     title: `${title} ${[...new Set(mounts.map(({ folder }) => folder))].join(', ')}`,
     against: ['unsynced writes'],
-    caution: 'A new volume is empty, so first copy the data of a running container into it.',
     keys: new Map(mounts.map(({ node }) => [node, keysOf(node)])),
     volumes: mounts.map(({ name }) => name),
   };
 }
 
-/** For data that lies in memory, and so is gone after each restart. */
+/** The data folders of a node that lie in memory, and so are empty after each restart. */
+export function foldersInMemory({ cluster, blueprint }: Site, node: string): readonly string[] {
+  return memoryFoldersOf(cluster, node).filter((folder) => isForData(cluster, node, blueprint.images.volumes, folder));
+}
+
+/** The data folders of a node that lie in the container itself. Compose hands any volume on, also one without a name. */
+export function foldersInContainer({ blueprint }: Site, node: string): readonly string[] {
+  return blueprint.storage.disks.flatMap((disk) =>
+    disk.node === node && disk.backing === 'container' ? disk.folder : [],
+  );
+}
+
+/** For data that lies in memory. */
 export function volumesForMemory(site: Site): Proposal | undefined {
-  const { cluster, blueprint } = site;
-  return volumesAt(site, 'a volume in place of the memory at', (node) =>
-    memoryFoldersOf(cluster, node).filter((folder) => isForData(cluster, node, blueprint.images.volumes, folder)),
-  );
+  return volumesAt(site, 'a volume in place of the memory at', (node) => foldersInMemory(site, node));
 }
 
-/** For data that lies in the container itself, or in a volume that only the image asks for. No fault of the kit removes a container. */
-export function missingVolumes(site: Site): Proposal | undefined {
-  const { cluster, blueprint } = site;
-  const isMounted = (node: string, folder: string): boolean =>
-    (cluster.project.services[node]?.volumes ?? []).some(({ target }) =>
-      `${folder}/`.startsWith(`${normalized(target)}/`),
-    );
-  return volumesAt(site, 'a volume at', (node) =>
-    blueprint.storage.disks.flatMap((disk) => (disk.node === node && !isMounted(node, disk.folder) ? disk.folder : [])),
-  );
-}
-
-/** For the nodes that stay down after a crash or a power loss, until somebody starts them. */
-export function restartPolicies({ cluster }: Site): Proposal | undefined {
-  const { afterPowerLoss } = restartsOf(cluster);
-  const keysOf = (node: string) =>
-    cluster.project.services[node]?.deploy?.restart_policy
-      ? { deploy: { restart_policy: { condition: 'any' } } }
-      : { restart: 'unless-stopped' };
-  const lacking = cluster.nodes.filter((node) => !afterPowerLoss.includes(node));
-  if (lacking.length === 0) return undefined;
-  return { title: 'restart: unless-stopped', against: [], keys: new Map(lacking.map((node) => [node, keysOf(node)])) };
+/** For the data that would go with the old containers when Compose recreates them for these proposals. */
+export function volumesNeededBy(site: Site, proposals: readonly Proposal[]): Proposal | undefined {
+  const recreated = proposals.flatMap(nodesOf);
+  return volumesAt(site, 'a volume at', (node) => (recreated.includes(node) ? foldersInContainer(site, node) : []));
 }

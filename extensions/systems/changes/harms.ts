@@ -64,12 +64,6 @@ export function lossRowsIn(record: Searched): readonly Incident[] {
   return isBroken ? incidentsIn(record).filter(hasUnacceptedLoss) : [];
 }
 
-/** Whether the lack of a restart policy has kept a server down. A file that keeps its promises may leave that to an operator. */
-export function needsRestarts(record: Searched): boolean {
-  const violates = record.result.findings.some(({ status }) => status === 'violation');
-  return violates && incidentsIn(record).some(({ costs }) => costs.some(({ needsRestart }) => needsRestart));
-}
-
 function harmOfFinding(finding: CaseFinding<DescribedCase>): Harm {
   const { source, failure, scenario } = finding;
   const stored = systemFixture.check(scenario.fixture);

@@ -1,5 +1,6 @@
 /** Writes changes as a compose file that is merged into the user's. */
 
+import { basename } from 'node:path';
 import { Document, isSeq } from 'yaml';
 import { isObject } from '../../../model/util/json.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
@@ -7,7 +8,8 @@ import type { Remedy } from '../clients/settings/tuning.ts';
 import { containersOf } from '../compose/file/block.ts';
 import { passwordsOfCommand } from '../compose/file/secrets.ts';
 import { viewOf } from '../compose/file/view.ts';
-import { withOptions } from './launch.ts';
+import { writtenVariable } from '../compose/file/written.ts';
+import { escaped, hasPassword, withOptions } from './launch.ts';
 import type { Site } from './site.ts';
 
 type Keys = Readonly<Record<string, unknown>>;
@@ -40,6 +42,18 @@ function joined(one: Keys, other: Keys): Keys {
   return { ...one, ...Object.fromEntries(both) };
 }
 
+/**
+ * A merged file replaces a variable as a whole, so it repeats the user's own text before these further words. Undefined
+ * if the files do not have that text, or if it has a password.
+ */
+function keysForAppending(site: Site, node: string, variable: string, words: string): Keys | undefined {
+  const { project, files } = site.cluster;
+  const value = viewOf(project, node).variables[variable];
+  const written = value === undefined ? '' : writtenVariable(files, serviceOf(site, node), variable);
+  if (written === undefined || hasPassword(written.split(/\s+/), passwordsOfCommand([value ?? '']))) return undefined;
+  return { environment: { [variable]: `${written} ${words}`.trim() } };
+}
+
 /** Undefined if no merged file can give the server of this node an option. */
 function keysForOptions(site: Site, node: string, options: Keys): Keys | undefined {
   const { protocol, project } = site.cluster;
@@ -50,30 +64,40 @@ function keysForOptions(site: Site, node: string, options: Keys): Keys | undefin
   const view = viewOf(project, node);
   const variable = start.written.command === undefined ? optionsVariable?.(view) : undefined;
   if (variable === undefined) return withOptions(start, program, words);
-  const before = view.variables[variable] ?? '';
   // The images split this variable at each blank, whatever its quotes.
-  if (passwordsOfCommand([before]).length > 0 || words.some((word) => word !== shellWord(word))) return undefined;
-  return { environment: { [variable]: [before.replaceAll('$', '$$$$'), ...words].join(' ').trim() } };
+  const hasQuotes = words.some((word) => word !== shellWord(word));
+  return hasQuotes ? undefined : keysForAppending(site, node, variable, words.join(' '));
 }
+
+/** The name under `configs` of a file that a proposal adds. */
+const configName = (path: string): string => basename(path).replaceAll('.', '-');
 
 function keysOfNode(site: Site, node: string, proposals: readonly Proposal[]): Keys | undefined {
   const merged = (pick: (proposal: Proposal) => Keys | undefined): Keys =>
     proposals.reduce((all: Keys, each) => joined(all, pick(each) ?? {}), {});
   const options = merged((each) => each.options?.get(node));
   const environment = merged((each) => each.variables?.get(node));
-  const ofOptions = Object.keys(options).length === 0 ? {} : keysForOptions(site, node, options);
-  const others = joined(
+  const appended = Object.entries(merged((each) => each.appended?.get(node)));
+  const paths = Object.keys(merged((each) => each.files?.get(node)));
+  const parts = [
+    Object.keys(options).length === 0 ? {} : keysForOptions(site, node, options),
+    ...appended.map(([variable, words]) => keysForAppending(site, node, variable, String(words))),
     merged((each) => each.keys?.get(node)),
     Object.keys(environment).length === 0 ? {} : { environment },
-  );
-  return ofOptions && joined(ofOptions, others);
+    paths.length === 0 ? {} : { configs: paths.map((target) => ({ source: configName(target), target })) },
+  ];
+  return parts.reduce((all, each) => all && each && joined(all, each));
+}
+
+/** The nodes on which no merged file can make this change. */
+export function nodesOutOfReach(site: Site, proposal: Proposal): readonly string[] {
+  return nodesOf(proposal).filter((node) => keysOfNode(site, node, [proposal]) === undefined);
 }
 
 /** Whether a merged file can make this change, or at least let the kit's client act as the changed application would. */
 export function isMergeable(site: Site, proposal: Proposal): boolean {
-  const nodes = nodesOf(proposal);
-  if (nodes.length === 0) return proposal.block !== undefined;
-  return nodes.every((node) => keysOfNode(site, node, [proposal]) !== undefined);
+  if (nodesOf(proposal).length === 0) return proposal.block !== undefined;
+  return nodesOutOfReach(site, proposal).length === 0;
 }
 
 /** @param comment the lines at its top. */
@@ -81,8 +105,12 @@ export function saferFile(site: Site, proposals: readonly Proposal[], comment: r
   const nodes = [...new Set(proposals.flatMap(nodesOf))];
   const services = nodes.map((node) => [serviceOf(site, node), keysOfNode(site, node, proposals)] as const);
   const volumes = proposals.flatMap((each) => each.volumes ?? []).map((name) => [name, {}]);
+  const files = proposals.flatMap((each) => [...(each.files?.values() ?? [])].flatMap(Object.entries<string>));
+  const configs = files.map(([path, content]) => [configName(path), { content: escaped(content) }]);
   const block = proposals.flatMap((each) => Object.entries(each.block ?? {}));
-  const parts = Object.entries({ services, volumes, 'x-tabletproof': block }).filter(([, { length }]) => length > 0);
+  const parts = Object.entries({ services, volumes, configs, 'x-tabletproof': block }).filter(
+    ([, { length }]) => length > 0,
+  );
   const content = Object.fromEntries(parts.map(([key, entries]) => [key, Object.fromEntries(entries)]));
   const document = new Document(content, { aliasDuplicateObjects: false, compat: 'yaml-1.1' });
   for (const [service] of services) {

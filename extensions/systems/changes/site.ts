@@ -21,14 +21,19 @@ export interface Site {
 }
 
 function deploymentOf({ blueprint: { cluster }, settings, leader, quorum = 1 }: FirstCopy): Deployment {
-  const { project, block } = cluster;
-  const nodes = cluster.nodes.map((node) => ({ view: viewOf(project, node), settings: settings.get(node) ?? {} }));
+  const { project, block, nodeEndpoints, login } = cluster;
+  const nodes = cluster.nodes.map((node) => ({
+    view: viewOf(project, node),
+    settings: settings.get(node) ?? {},
+    port: nodeEndpoints.find(({ name }) => name === node)?.port,
+  }));
   return {
     nodes,
     writers: nodes.filter(({ view }) => leader === undefined || view.name === leader),
     hasFailover: nodes.length > 1 && (hasFailover(block) || isSharded(block)),
     quorum,
     block,
+    login: (['user', 'password'] as const).filter((part) => login[part]),
   };
 }
 

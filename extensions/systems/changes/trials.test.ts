@@ -11,7 +11,7 @@ async function outcomeOf(needs: Readonly<Record<string, readonly string[]>>, isO
   const problemWith = async (some: readonly Proposal[], { when }: Harm) => {
     const has = (name: string): boolean => some.some(({ title }) => title === name);
     const isEnded = needs[when]?.every((name) => (name.startsWith('-') ? !has(name.slice(1)) : has(name)));
-    return isEnded ? undefined : { text: 'lost' };
+    return isEnded ? undefined : ({ is: 'refuted', text: 'lost' } as const);
   };
   const harms = Object.keys(needs).map(harm);
   const { accepted, ended, stayed } = await smallestChange(harms, () => proposals, { problemWith }, isOver);
@@ -40,7 +40,7 @@ test('another violation in a trial against a loss does not refute the change', (
     problemOf(
       { violations: kinds.map((kind) => ({ property: 'DU-1', kind, message: '', step: 0, events: [] })), rows: [] },
       against,
-    )?.isAnotherViolation;
+    )?.is === 'another violation';
   expect(isUndecided(harm('restart'), 'stale read')).toBe(true);
   expect(isUndecided(harm('restart'), 'stale read', 'acknowledged write lost')).toBe(false);
   expect(isUndecided({ ...harm('restart'), kind: 'stale read' }, 'stale read')).toBe(false);

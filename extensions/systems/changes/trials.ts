@@ -1,18 +1,25 @@
-/** Finds the smallest set of proposals that ends each harm, by repeating its scenario on the changed compose file. */
+/**
+ * Finds the smallest set of proposals that ends each harm, by repeating its scenario on the changed compose file, which
+ * starts from empty volumes. That set is then rehearsed on a copy of the unchanged cluster that has data.
+ */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TargetError } from '../../../adapters/adapter.ts';
 import { DataError } from '../../../fixtures/errors.ts';
-import { loadCompose } from '../compose/open.ts';
+import { Guard } from '../../host/processes/guard.ts';
+import { loadCompose, loadWithRunbooks } from '../compose/open.ts';
 import { harmOf } from '../runner/harms.ts';
 import type { TargetOptions } from '../runner/target.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
+import { undisturbedName } from '../stores/procedures/scenarios.ts';
 import { Bench, type Repeat } from './bench.ts';
 import { type Harm, hasUnacceptedLoss, isLoss } from './harms.ts';
+import { type Migration, migrationOf } from './migration.ts';
 import { availabilityOf, type Speed, speedOf } from './price.ts';
-import { type Proposal, saferFile } from './saferFile.ts';
+import { APPLYING, rehearsalOf, UNDOING } from './rehearsal.ts';
+import { nodesOf, type Proposal, saferFile } from './saferFile.ts';
 import type { Site } from './site.ts';
 
 /** A harm may stay away once by chance. */
@@ -40,23 +47,32 @@ export const titleOf = (proposals: readonly Proposal[]): string => proposals.map
 /** What has gone wrong in a trial. */
 export interface Problem {
   readonly text: string;
-  /** A trial against a loss has shown none, but has broken another promise. That neither proves nor refutes its proposals. */
-  readonly isAnotherViolation?: boolean;
+  /**
+   * Only `refuted` speaks against the proposals. With `another violation`, a trial against a loss has shown none, but has
+   * broken another promise. With `not tried`, it has not come to its end.
+   */
+  readonly is: 'refuted' | 'another violation' | 'not tried';
 }
 
+const TIME_OVER: Problem = { is: 'not tried', text: 'the time was over' };
+
 /** What has gone wrong when the scenario of a harm was repeated. Undefined if nothing has. */
-export function problemOf({ violations, rows, obstacle }: Repeat, harm: Harm): Problem | undefined {
+export function problemOf({ violations, rows, obstacle }: Repeat, harm: Pick<Harm, 'kind'>): Problem | undefined {
   const loss = violations.find(({ kind }) => isLoss(kind));
-  if (loss === undefined && rows.some(hasUnacceptedLoss)) return { text: 'acknowledged writes are lost' };
+  if (loss === undefined && rows.some(hasUnacceptedLoss))
+    return { is: 'refuted', text: 'acknowledged writes are lost' };
   const violation = loss ?? violations[0];
-  if (violation === undefined) return obstacle === undefined ? undefined : { text: obstacle };
+  if (violation === undefined) return obstacle === undefined ? undefined : { is: 'not tried', text: obstacle };
   const isAnotherViolation = harm.kind === undefined && loss === undefined;
-  return { text: harmOf(violation.kind) ?? violation.kind, isAnotherViolation };
+  return { is: isAnotherViolation ? 'another violation' : 'refuted', text: harmOf(violation.kind) ?? violation.kind };
 }
 
 /** Keeps one cluster open, for as long as the same proposals are tried. */
 export class Trials {
   readonly #folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
+  /** It removes the folder, also if the kit is killed. */
+  readonly #guard = new Guard(this.#folder);
+  #filesWritten = 0;
   /** By the text of a file, what has gone wrong in each scenario that it was tried with. */
   readonly #problems = new Map<string, Map<unknown, Problem | undefined>>();
   #open: { readonly file: string; readonly bench: Promise<Bench> } | undefined;
@@ -77,6 +93,14 @@ export class Trials {
     return known.get(key);
   }
 
+  /** What goes wrong when a migration is applied to a cluster that has data, or is taken back. Undefined if nothing does. */
+  async problemOfRehearsing(migration: Migration): Promise<Problem | undefined> {
+    // A change of the application's own settings touches no server.
+    if (migration.proposals.flatMap(nodesOf).length === 0) return undefined;
+    await this.#closeBench();
+    return this.#rehearse(migration).catch(problemOfFailure);
+  }
+
   /** It uses the cluster up. What cannot be measured is absent. */
   async priceOf(proposals: readonly Proposal[], withAvailability: boolean): Promise<Price> {
     this.options.onStep(`measuring the price of ${titleOf(proposals) || 'the file as it is'}`);
@@ -93,19 +117,48 @@ export class Trials {
   }
 
   async close(): Promise<void> {
-    await this.#closeBench().finally(() => rmSync(this.#folder, { recursive: true, force: true }));
+    await this.#closeBench().finally(() => this.#guard.close());
   }
 
   async #repeat(proposals: readonly Proposal[], harm: Harm): Promise<Problem | undefined> {
     const bench = await this.#benchWith(proposals);
     // Another quorum has other fixed scenarios.
     const scenario = bench.named(harm.name) ?? harm.scenario ?? this.options.named(harm.name);
-    if (scenario === undefined) return { text: 'its scenario cannot be repeated' };
+    if (scenario === undefined) return { is: 'not tried', text: 'its scenario cannot be repeated' };
     for (let repeats = 0; repeats < REPEATS; repeats += 1) {
       const problem = problemOf(await bench.repeat(scenario), harm);
       if (problem !== undefined) return problem;
     }
     return undefined;
+  }
+
+  async #rehearse(migration: Migration): Promise<Problem | undefined> {
+    const { isOver, onStep } = this.options;
+    if (isOver()) return TIME_OVER;
+    const { cluster, runbooks } = await rehearsalOf(this.site.cluster, migration, (some) => this.#write(some));
+    const open = await loadWithRunbooks(cluster, runbooks, this.site.blueprint);
+    const bench = await Bench.open(open, { nemesis: 'none', isOver });
+    try {
+      for (const name of [APPLYING, UNDOING]) {
+        onStep(`rehearsing the change on a cluster that has data: ${name}`);
+        const scenario = bench.named(undisturbedName(name));
+        if (scenario === undefined) return { is: 'not tried', text: 'this store cannot rehearse a procedure' };
+        const problem = problemOf(await bench.repeat(scenario), {});
+        if (isOver()) return TIME_OVER;
+        if (problem !== undefined) return { ...problem, text: `after ${name}, ${problem.text}` };
+      }
+      return undefined;
+    } finally {
+      await bench.close();
+    }
+  }
+
+  /** Gives the path of a new file with these proposals. */
+  #write(proposals: readonly Proposal[]): string {
+    this.#filesWritten += 1;
+    const path = join(this.#folder, `safer-${this.#filesWritten}.yaml`);
+    writeFileSync(path, saferFile(this.site, proposals));
+    return path;
   }
 
   async #benchWith(proposals: readonly Proposal[]): Promise<Bench> {
@@ -114,9 +167,8 @@ export class Trials {
     await this.#closeBench();
     const { nemesis, isOver } = this.options;
     if (isOver()) throw new TargetError('unable', 'the time was over');
-    const path = join(this.#folder, 'safer.yaml');
-    writeFileSync(path, file);
-    const target = [...this.site.cluster.files.paths, ...(proposals.length > 0 ? [path] : [])].join(',');
+    const merged = proposals.length > 0 ? [this.#write(migrationOf(this.site, proposals).proposals)] : [];
+    const target = [...this.site.cluster.files.paths, ...merged].join(',');
     this.#open = { file, bench: loadCompose(target).then((open) => Bench.open(open, { nemesis, isOver })) };
     return this.#open.bench;
   }
@@ -133,7 +185,7 @@ export class Trials {
  * @throws any other error.
  */
 function problemOfFailure(error: unknown): Problem {
-  if (error instanceof TargetError || error instanceof DataError) return { text: error.message };
+  if (error instanceof TargetError || error instanceof DataError) return { is: 'not tried', text: error.message };
   throw error;
 }
 
@@ -160,7 +212,7 @@ export async function smallestChange(
   const helped: Harm[] = [];
   const stayed = new Map<Harm, { proposals: readonly Proposal[]; problem: Problem }>();
   async function isEndedBy(proposals: readonly Proposal[], harm: Harm): Promise<boolean> {
-    const problem = isOver() ? { text: 'the time was over' } : await trials.problemWith(proposals, harm);
+    const problem = isOver() ? TIME_OVER : await trials.problemWith(proposals, harm);
     if (problem === undefined) stayed.delete(harm);
     // A trial that the time has cut short says nothing against its proposals.
     else if (isOver()) stayed.delete(harm);

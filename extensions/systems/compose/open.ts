@@ -27,7 +27,7 @@ import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
 import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { restartsOf } from './file/restartPolicy.ts';
-import { runbooksOf } from './file/runbooks.ts';
+import { type Runbooks, runbooksOf } from './file/runbooks.ts';
 import { imagesOf, toolImage } from './images.ts';
 import { ComposeOperator } from './operator.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
@@ -40,8 +40,8 @@ const SIDE_BY_SIDE = { copies: 3, services: 30 };
 const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
 
 /** @param first the blueprint of another copy of the same files, whose images are not built again. */
-async function blueprintOf(cluster: Cluster, first?: Blueprint): Promise<Blueprint> {
-  const runbooks = await runbooksOf(cluster);
+async function blueprintOf(cluster: Cluster, first?: Blueprint, given?: Runbooks): Promise<Blueprint> {
+  const runbooks = given ?? (await runbooksOf(cluster));
   [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
   await expectLocalEngine();
@@ -224,6 +224,15 @@ async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Prom
     ],
     close: () => opened.client.close().then(() => stack.close()),
   };
+}
+
+/**
+ * Gives the function that opens copies of a cluster which has these procedures in place of its own.
+ * @param first the blueprint of an earlier copy.
+ */
+export async function loadWithRunbooks(cluster: Cluster, runbooks: Runbooks, first: Blueprint) {
+  const blueprint = await blueprintOf(cluster, first, runbooks);
+  return () => openCopy(blueprint, {}).catch(asTargetError);
 }
 
 /**

@@ -3,6 +3,8 @@
  * node, reads their logs and removes them. It knows no database protocol.
  */
 
+import { posix } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
@@ -162,12 +164,13 @@ export class Stack implements Resource {
    * Shuts services down, and starts services by the settings of an applied file, as `docker compose up` would.
    * Gives the disks that it has emptied, since the file would have lost their data with the old containers.
    */
-  async apply({ to, stopped, started }: Change): Promise<readonly Disk[]> {
+  async apply({ to, stopped, started, copied = [] }: Change): Promise<readonly Disk[]> {
     const materials = this.blueprint.stages.get(to) ?? this.blueprint;
     const next = this.#rewritten(to, materials);
     const { services, volumes } = this.#file;
     for (const service of stopped) if (!started.includes(service)) this.#absent.add(service);
     await Promise.all(stopped.map((service) => this.#retire(service)));
+    const saved = await Promise.all(copied.map(({ service, folder }) => this.#save(service, folder)));
     const lost = await Promise.all(stopped.map((service) => this.#loseData(service, materials.storage)));
     for (const service of started) this.#disksOfNewer.set(service, disksOf(service, materials.storage));
     const recreated = started.map((name) => {
@@ -180,10 +183,17 @@ export class Stack implements Resource {
       services: { ...services, ...Object.fromEntries(recreated) },
       volumes: { ...Object(volumes), ...Object(next.volumes) },
     };
-    if (started.length > 0) await this.#up(this.#file, '--no-deps', '--force-recreate', ...started);
+    if (saved.length > 0) {
+      await this.#up(this.#file, '--no-deps', '--force-recreate', '--no-start', ...started);
+      await Promise.all(saved.map((restore) => restore()));
+    }
+    const recreating = saved.length > 0 ? '--no-recreate' : '--force-recreate';
+    if (started.length > 0) await this.#up(this.#file, '--no-deps', recreating, ...started);
     await Promise.all(started.flatMap((name) => (to.nodes.includes(name) ? this.#takeOver(name, to) : [])));
     for (const service of started) this.#absent.delete(service);
-    return lost.flat();
+    return lost
+      .flat()
+      .filter(({ node, folder }) => !copied.some((each) => each.service === node && each.folder === folder));
   }
 
   /** Kills the running containers of these services while some work is done, and then starts them again. */
@@ -265,6 +275,12 @@ export class Stack implements Resource {
     await (server?.shutDown() ?? persistently(() => container.stop()).catch(accepting(304)));
     if (server) server.exitCode = undefined;
     if (!this.has(service)) await persistently(() => container.remove({ v: true })).catch(accepting(404));
+  }
+
+  /** Reads a folder as `docker compose cp` does, and gives the function that puts it into the service's next container. */
+  async #save(service: string, folder: string): Promise<() => Promise<unknown>> {
+    const archive = await buffer(await (await this.containerOf(service)).getArchive({ path: folder }));
+    return async () => (await this.containerOf(service)).putArchive(archive, { path: posix.dirname(folder) });
   }
 
   /** Empties the disks of a retired service whose files Compose would not hand to its next container. */

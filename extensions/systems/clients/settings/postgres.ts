@@ -24,6 +24,23 @@ function syncing({ fsync, full_page_writes, synchronous_commit = 'on', synchrono
   };
 }
 
+/**
+ * The image creates its database on a temporary server, which gets all options, but which no standby can reach. The
+ * image's `psql` reads this variable, and the server does not.
+ */
+function sparingFirstStart(remedy: Remedy | undefined, nodes: Deployment['nodes']): Remedy | undefined {
+  const waiting = nodes.filter(({ view, settings }) => {
+    const options = remedy?.options?.get(view.name) ?? {};
+    return options.synchronous_standby_names ?? (options.synchronous_commit && settings.synchronous_standby_names);
+  });
+  if (remedy === undefined || waiting.length === 0) return remedy;
+  return {
+    ...remedy,
+    appended: new Map(waiting.map(({ view }) => [view.name, { PGOPTIONS: '-c synchronous_commit=local' }])),
+    note: "The server's container also needs PGOPTIONS='-c synchronous_commit=local', or its first start on an empty volume waits for a standby forever. Clients that run inside that container then wait for no standby.",
+  };
+}
+
 function synchronousStandby({ nodes, writers, quorum }: Deployment): Remedy | undefined {
   const lacking = ({ synchronous_standby_names: names, synchronous_commit }: Settings) => ({
     synchronous_standby_names: names === '' && 'ANY 1 (*)',
@@ -43,11 +60,10 @@ function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
       standby && { title: 'synchronous_mode: true', against: standby.against, place: IN_PATRONI },
       { title: 'a lower ttl and loop_wait', against: ['slow failover'], place: IN_PATRONI },
     ];
+  const ofWriters = remedyByOptions(['unsynced writes', 'too few copies'], writers, syncing);
   const standbys = nodes.filter((node) => writers.length > 1 || !writers.includes(node));
   return [
-    remedyByOptions(['unsynced writes', 'too few copies'], writers, syncing),
-    sync,
-    standby,
+    ...[ofWriters, sync, standby].map((each) => sparingFirstStart(each, nodes)),
     standbys.some(({ settings }) => settings.primary_slot_name === '') && {
       title: 'a replication slot for each standby',
       against: ['discarded log'],

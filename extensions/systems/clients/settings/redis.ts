@@ -1,8 +1,24 @@
 /** Knows the settings of Redis and Valkey that decide loss and downtime. */
 
-import { type Deployment, remedyByOptions, type Settings, type Tuning } from './tuning.ts';
+import {
+  type Deployment,
+  type NodeCommand,
+  type Remedy,
+  type RunningNode,
+  remedyByOptions,
+  type Settings,
+  type Tuning,
+} from './tuning.ts';
 
-const NAMES = ['appendonly', 'appendfsync', 'no-appendfsync-on-rewrite', 'cluster-enabled', 'cluster-node-timeout'];
+const NAMES = [
+  'appendonly',
+  'appendfsync',
+  'no-appendfsync-on-rewrite',
+  'cluster-enabled',
+  'save',
+  'cluster-enabled',
+  'cluster-node-timeout',
+];
 const BEFORE_THE_LOG =
   'On a server that has data, first send CONFIG SET appendonly yes and let the rewrite end, or it starts empty.';
 const QUICK_TIMEOUT_MS = 2000;
@@ -13,7 +29,48 @@ export async function redisSettings(configOf: (name: string) => Promise<unknown>
   return Object.fromEntries(answers.filter(([, value]) => value !== undefined));
 }
 
-function remedies({ writers, block }: Deployment): ReturnType<Tuning['remedies']> {
+/** The four lines of `INFO` which together say that the append-only file is complete. */
+const LOG_IS_COMPLETE = '^aof_(enabled:1|rewrite_(in_progress|scheduled):0|last_bgrewrite_status:ok)';
+
+function commandOn({ view, port = 6379 }: RunningNode, parts: Deployment['login']) {
+  const maker = ['valkey', 'keydb'].find((name) => view.mentions(new RegExp(name))) ?? 'redis';
+  const cli = [
+    `${maker}-cli`,
+    ...(port === 6379 ? [] : [`-p ${port}`]),
+    ...(parts.includes('user') ? ['--user "$REDIS_USER"'] : []),
+  ].join(' ');
+  const login = Object.fromEntries(parts.map((part) => [part === 'user' ? 'REDIS_USER' : 'REDISCLI_AUTH', part]));
+  return (purpose: string, scriptOf: (cli: string) => string): NodeCommand => ({
+    node: view.name,
+    purpose,
+    script: scriptOf(cli),
+    login,
+  });
+}
+
+/**
+ * A server that starts with the append-only file on ignores its snapshot, so it must write that file while it runs.
+ * One that starts with the file off needs a snapshot, which it saves on shutdown only if it has a rule for saving.
+ */
+function turningLogOn({ writers, login }: Deployment): Partial<Remedy> {
+  const lacking = writers.filter(({ settings }) => settings.appendonly !== 'yes');
+  const before = lacking.flatMap((node) => [
+    commandOn(node, login)('turn the append-only file on', (cli) => `${cli} config set appendonly yes | grep OK`),
+    commandOn(node, login)(
+      'wait until that file has all data',
+      (cli) => `until ${cli} info persistence | grep -cE "${LOG_IS_COMPLETE}" | grep -q 4; do sleep 1; done`,
+    ),
+  ]);
+  const beforeUndoing = lacking
+    .filter(({ settings }) => !settings.save)
+    .map((node) =>
+      commandOn(node, login)('ask for a snapshot on shutdown', (cli) => `${cli} config set save "3600 1" | grep OK`),
+    );
+  return lacking.length === 0 ? {} : { before, beforeUndoing, caution: BEFORE_THE_LOG };
+}
+
+function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
+  const { writers, block } = deployment;
   const syncing = (settings: Settings) => ({
     appendonly: settings.appendonly !== 'yes' && 'yes',
     appendfsync: settings.appendfsync !== 'always' && 'always',
@@ -26,9 +83,8 @@ function remedies({ writers, block }: Deployment): ReturnType<Tuning['remedies']
       String(QUICK_TIMEOUT_MS),
   });
   const sync = remedyByOptions(['unsynced writes'], writers, syncing, ' ');
-  const turnsLogOn = writers.some(({ settings }) => settings.appendonly !== 'yes');
   return [
-    sync && { ...sync, ...(turnsLogOn && { caution: BEFORE_THE_LOG }) },
+    sync && { ...sync, ...turningLogOn(deployment) },
     remedyByOptions(['slow failover'], writers, quicker, ' '),
     'sentinels' in block && {
       title: 'a lower down-after-milliseconds',

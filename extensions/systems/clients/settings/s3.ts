@@ -1,10 +1,45 @@
 /** Knows the settings of MinIO and SeaweedFS that decide loss. They come from the file. */
 
+import type { ServiceView } from '../recognition.ts';
 import { type Deployment, type Tuning, withEqualsSign } from './tuning.ts';
 
 const PARITY = 'MINIO_STORAGE_CLASS_STANDARD';
 /** MinIO's own choice for large sets of drives. */
-const MOST_PARITY = 4;
+const USUAL_PARITY = 4;
+const LARGEST_SET = 16;
+
+const RANGE = /\{(\d+)\.\.\.(\d+)\}/g;
+
+/** How many names a pattern such as `minio{1...4}` stands for. */
+function countOf(pattern: string): number {
+  return [...pattern.matchAll(RANGE)].reduce((count, [, first, last]) => count * (Number(last) - Number(first) + 1), 1);
+}
+
+/** Each pattern with a range is a pool of its own, and addresses without any form one pool together. */
+function poolsOf({ words, variables }: ServiceView): readonly { readonly hosts: number; readonly drives: number }[] {
+  const ofCommand = words.slice(words.indexOf('server') + 1);
+  const given = variables.MINIO_VOLUMES?.split(/\s+/) ?? ofCommand;
+  const addresses = given.filter((word, nth) => /^(https?:\/)?\//.test(word) && !/^-.*dir$/.test(given[nth - 1] ?? ''));
+  const hostOf = (address: string): string => /^https?:\/\/([^/]*)/.exec(address)?.[1] ?? '';
+  if (addresses.some((each) => countOf(each) > 1))
+    return addresses.map((each) => ({ hosts: countOf(hostOf(each)), drives: countOf(each) }));
+  return addresses.length === 0 ? [] : [{ hosts: new Set(addresses.map(hostOf)).size, drives: addresses.length }];
+}
+
+/**
+ * MinIO counts parity in drives of one erasure set, and allows at most half of them. This is its own default, or more
+ * if one node holds more drives of a set. It is 0 if the drives are unknown.
+ */
+function wantedParity(view: ServiceView): number {
+  const sets = poolsOf(view).map(({ hosts, drives }) => {
+    const sizes = Array.from({ length: LARGEST_SET }, (_, nth) => LARGEST_SET - nth);
+    const isEven = (size: number): boolean => size % hosts === 0 || hosts % size === 0;
+    const size = sizes.find((each) => drives % each === 0 && isEven(each)) ?? 1;
+    return { most: Math.floor(size / 2), ofOneNode: hosts > 1 ? Math.ceil(size / hosts) : 0 };
+  });
+  if (sets.length === 0) return 0;
+  return Math.min(Math.max(USUAL_PARITY, ...sets.map(({ ofOneNode }) => ofOneNode)), ...sets.map(({ most }) => most));
+}
 
 function remedies({ nodes }: Deployment): ReturnType<Tuning['remedies']> {
   const views = nodes.map(({ view }) => view);
@@ -17,10 +52,11 @@ function remedies({ nodes }: Deployment): ReturnType<Tuning['remedies']> {
       },
       { title: '-defaultReplication=001', against: ['too few copies'], place: 'in the command of the master' },
     ];
-  const wanted = Math.min(MOST_PARITY, Math.floor(views.length / 2));
+  const wanted = Math.min(...views.map(wantedParity));
   const hasLess = views.some((view) => Number(view.variables[PARITY]?.replace('EC:', '') ?? wanted) < wanted);
   const variables = new Map(views.map(({ name }) => [name, { [PARITY]: `EC:${wanted}` }]));
-  return [hasLess && { title: `${PARITY}=EC:${wanted}`, against: ['too few copies'], variables }];
+  const note = 'Objects that are stored already keep their old parity until they are written again.';
+  return [hasLess && { title: `${PARITY}=EC:${wanted}`, against: ['too few copies'], variables, note }];
 }
 
 /** For the record of `s3`. */

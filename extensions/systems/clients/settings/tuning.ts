@@ -19,6 +19,8 @@ export interface RunningNode {
   readonly view: ServiceView;
   /** What its server has told. A setting is absent if the server lacks it, or does not tell it. */
   readonly settings: Settings;
+  /** The port of its server, if the client speaks to it. */
+  readonly port?: number | undefined;
 }
 
 /** A cluster, as far as its settings depend on it. */
@@ -32,6 +34,21 @@ export interface Deployment {
   readonly quorum: number;
   /** The keys of `x-tabletproof`. */
   readonly block: object;
+  /** The parts that the client's login has. */
+  readonly login: readonly LoginPart[];
+}
+
+/** Commands get these through variables, so that no report has their values. */
+export type LoginPart = 'user' | 'password';
+
+/** A script that is run in the container of a node. */
+export interface NodeCommand {
+  readonly node: string;
+  /** An instruction, such as `turn the append-only file on`. */
+  readonly purpose: string;
+  readonly script: string;
+  /** The variables from which the script takes the login. */
+  readonly login: Readonly<Record<string, LoginPart>>;
 }
 
 /** One change of settings. */
@@ -43,12 +60,21 @@ export interface Remedy {
   readonly options?: ReadonlyMap<string, Settings>;
   /** Variables of the container, by node. */
   readonly variables?: ReadonlyMap<string, Settings>;
+  /** Words that are added to what these variables hold already, by node. */
+  readonly appended?: ReadonlyMap<string, Settings>;
+  /** The texts of new files in the container, by node and path. */
+  readonly files?: ReadonlyMap<string, Settings>;
   /** Keys of `x-tabletproof`: what the application does differently, or what the cluster then promises. */
   readonly block?: Readonly<Record<string, unknown>>;
   /** Where the setting lies, if that is not in the compose file. It follows the title in a sentence. */
   readonly place?: string;
-  /** A sentence on what to do first where the store already has data. */
+  /** What servers that have data must be told before they are restarted with the change, and before it is taken back. */
+  readonly before?: readonly NodeCommand[];
+  readonly beforeUndoing?: readonly NodeCommand[];
+  /** A sentence that stands in for `before` where the change is untried. */
   readonly caution?: string;
+  /** A sentence that whoever makes the change must know. */
+  readonly note?: string;
 }
 
 /** The part of a client's record that knows the settings of its servers. */

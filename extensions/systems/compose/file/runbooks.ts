@@ -19,6 +19,8 @@ export interface Change {
   readonly to: Cluster;
   readonly stopped: readonly string[];
   readonly started: readonly string[];
+  /** The folders that are copied from the stopped containers into the new ones, before those start. */
+  readonly copied?: readonly { readonly service: string; readonly folder: string }[];
 }
 
 /** A step with what it does. */
@@ -51,7 +53,11 @@ function commandStep({ service = '', run, until }: WrittenStep): RunbookStep {
 }
 
 /** In turn, new services come first and old ones go last, so that the cluster never has fewer nodes than it must. */
-function changeSteps(before: Cluster, to: Cluster, { apply = '', together }: WrittenStep): readonly RunbookStep[] {
+export function changeSteps(
+  before: Cluster,
+  to: Cluster,
+  { apply = '', together }: WrittenStep,
+): readonly RunbookStep[] {
   const { added, changed, removed } = differenceOf(before, to);
   const all = [...added, ...changed, ...removed];
   const groups = together && all.length > 0 ? [all] : all.map((service) => [service]);

@@ -1,6 +1,8 @@
 /** Reads the commands of services as their files write them, with their variables unresolved. Those may hold passwords. */
 
 import { resolve } from 'node:path';
+import { parse } from 'yaml';
+import { readTextFile } from '../../../../fixtures/fileForm.ts';
 import { checkOf } from '../../../../fixtures/schemas.ts';
 import { jsonIn } from '../../../../model/util/json.ts';
 import { either, mapOf, open, optional, orNull, texts, words } from '../../../../model/util/schema.ts';
@@ -40,4 +42,20 @@ export async function writtenLaunches({
     const [, found] = services.find(([name]) => containersOf(project, name).includes(container)) ?? [];
     return found && { entrypoint: found.entrypoint ?? undefined, command: found.command ?? undefined };
   };
+}
+
+/**
+ * A variable of a service as the last file writes it. Undefined if its value comes from elsewhere, such as an `env_file`
+ * or the environment. Compose would fill those in even without interpolation, so the files are read directly.
+ */
+export function writtenVariable({ paths }: ComposeFiles, service: string, name: string): string | undefined {
+  const values = paths.flatMap((path): readonly unknown[] => {
+    const file: unknown = parse(readTextFile(path), { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+    const variables: unknown = Object(file).services?.[service]?.environment;
+    if (!Array.isArray(variables)) return name in Object(variables) ? [Object(variables)[name]] : [];
+    const own = variables.map(String).filter((each) => each.split('=')[0] === name);
+    return own.map((each) => (each === name ? undefined : each.slice(name.length + 1)));
+  });
+  const last = values.at(-1);
+  return typeof last === 'string' ? last : undefined;
 }

@@ -29,6 +29,11 @@ export function hadEffect(name: string): string {
   return `the procedure ${name} had an effect`;
 }
 
+/** The name of the scenario that runs a procedure without any fault. */
+export function undisturbedName(name: string): string {
+  return `${name}, undisturbed`;
+}
+
 /** The situation that a procedure was interrupted. A command may be too brief to be killed. */
 export function wasInterrupted(name: string): string {
   return `the procedure ${name} was interrupted`;
@@ -93,7 +98,7 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
       properties: propertiesOf(driver),
       situation: hadEffect(name),
       tableRow: -1,
-      scenarios: scenario(`${name}, undisturbed`, ...oldData, { do: 'runProcedure', name }),
+      scenarios: scenario(undisturbedName(name), ...oldData, { do: 'runProcedure', name }),
     }),
   );
   return [...undisturbed, ...all.flatMap(([name, procedure]) => interruptionGoals(name, procedure, driver))];
