@@ -64,6 +64,8 @@ export const durations = {
   clients: {
     /** How long a server may take to accept a connection. */
     connectMs: 5000,
+    /** The pause before connecting again after so many failures. It stays short, since it lengthens a measured stall. */
+    backOffMs: (failures: number) => Math.min(5 * 2 ** failures, 200),
     /** Longer than any server waits for its replicas by default, so that the kit sees what the server then answers. */
     callMs: 60_000,
     /** A member of etcd without a leader holds a call for seven seconds. Applications give up sooner, and try another. */

@@ -3,6 +3,7 @@
  * start the services safely. It needs the program Docker Compose, but no running Docker engine.
  */
 
+import type { PlacedFlaw } from '../../../adapters/documents/document.ts';
 import { parseAnyYaml, topOfYaml } from '../../../adapters/documents/yaml.ts';
 import { type CheckedFile, checkedAs } from '../../../cli/files/checkedFile.ts';
 import { isObject } from '../../../model/util/json.ts';
@@ -11,7 +12,7 @@ import { missingFiles } from '../compose/copy/notes.ts';
 import { storageFor } from '../compose/copy/storage.ts';
 import { checkFurtherBlock } from '../compose/file/block.ts';
 import { clusterIn } from '../compose/file/cluster.ts';
-import { placed, readComposeFiles } from '../compose/file/read.ts';
+import { type ComposeFiles, placed, readComposeFiles } from '../compose/file/read.ts';
 import { runbooksOf } from '../compose/file/runbooks.ts';
 
 /**
@@ -31,12 +32,17 @@ export async function checkCompose(path: string, text: string): Promise<CheckedF
  * @throws DataError
  */
 export async function checkComposeFiles(target: string): Promise<CheckedFile> {
-  const cluster = clusterIn(await readComposeFiles(target));
+  return { kind: 'compose file', warnings: await checkMerged(await readComposeFiles(target)) };
+}
+
+/**
+ * Finds all that `certify` would refuse before it needs an engine, and gives the warnings.
+ * @throws DataError
+ */
+export async function checkMerged(files: ComposeFiles): Promise<readonly PlacedFlaw[]> {
+  const cluster = clusterIn(files);
   for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
   const layout = layoutOf(cluster);
   if (layout !== undefined) storageFor(layout.cluster, new Map());
-  return {
-    kind: 'compose file',
-    warnings: placed(cluster.files, [...missingFiles(cluster), ...(cluster.files.warnings ?? [])]),
-  };
+  return placed(files, [...missingFiles(cluster), ...(files.warnings ?? [])]);
 }

@@ -5,11 +5,14 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { parse } from 'yaml';
 import { UsageError } from '../../../cli/errors.ts';
+import { DataError } from '../../../fixtures/errors.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
-import { expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
+import { type ComposeFiles, expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
 import { SWITCH_OVER } from '../compose/file/switchovers.ts';
+import { checkMerged } from './checkCompose.ts';
 
 /** The files to write, and what to tell the user then. */
 export interface ComposeStart {
@@ -31,6 +34,26 @@ conformance({
 `;
 }
 
+/** What `certify` will refuse or stumble over in these files, which have their block. */
+async function obstaclesIn(files: ComposeFiles): Promise<readonly string[]> {
+  try {
+    return (await checkMerged(files)).map(({ found }) => `mind that ${found}`);
+  } catch (error) {
+    if (!(error instanceof DataError)) throw error;
+    return [`certify will refuse this, so change it first:\n${error.message}`];
+  }
+}
+
+/** The files as Compose will merge them with a proposed block, in which it halves each doubled dollar sign. */
+function withBlock(files: ComposeFiles, block: string): ComposeFiles {
+  const proposed: unknown = parse(block.replaceAll('$$', '$'))['x-tabletproof'];
+  const { project, allProfiles = project } = files;
+  const backup: unknown = Object(Object(proposed).backup).service;
+  const named = Object.entries(allProfiles.services).filter(([name]) => name === backup);
+  const services = { ...project.services, ...Object.fromEntries(named) };
+  return { ...files, project: { ...allProfiles, services, 'x-tabletproof': proposed } };
+}
+
 /**
  * @param given the user's compose files, with commas between them; the one that Compose would find when absent.
  * @param folder where the files will be written.
@@ -45,7 +68,10 @@ export async function composeStart(given: string | undefined, folder: string): P
   const command = (files: readonly string[]) =>
     `check it with: npx tabletproof certify --target system:${files.join(',')}`;
   if (project['x-tabletproof'] !== undefined)
-    return { files: [['compose.test.ts', testOf(own)]], advice: [`${target} has its block already`, command(own)] };
+    return {
+      files: [['compose.test.ts', testOf(own)]],
+      advice: [`${target} has its block already`, ...(await obstaclesIn(merged)), command(own)],
+    };
 
   const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
@@ -55,6 +81,7 @@ export async function composeStart(given: string | undefined, folder: string): P
       ? [
           `this block is a guess, so read it and correct ${all.at(-1)}`,
           `it needs Docker, and: npm install --save-dev ${packages}`,
+          ...(await obstaclesIn(withBlock(merged, block))),
           command(all),
         ]
       : [

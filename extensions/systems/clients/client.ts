@@ -62,6 +62,8 @@ export interface Client {
   catchUp?(): Promise<CatchUp>;
   /** Whether this node says that it takes writes as a primary. Rejects if it does not answer. */
   leads(node: string): Promise<boolean>;
+  /** The right for lack of which `leads` has taken a node for a primary just because it is writable, if it has. */
+  missingRight?(): string | undefined;
   /** The settings of a node that decide loss and downtime, as its server tells them. */
   settingsOf?(node: string): Promise<Settings>;
   /** Drops all connections. */

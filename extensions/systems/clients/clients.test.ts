@@ -7,7 +7,7 @@ import { Refusal } from './answers.ts';
 import { Connections } from './connections.ts';
 import { isEtcdRefusal } from './etcd.ts';
 import { isMongodbRefusal, primaryTest } from './mongodb.ts';
-import { isMysqlRefusal } from './mysql.ts';
+import { isMysqlRefusal, mysqlRoles } from './mysql.ts';
 import { isPostgresRefusal } from './postgres.ts';
 import { type RedisOptions, redisClient } from './redis.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
@@ -67,13 +67,27 @@ test('a primary of MongoDB is distrusted once a later election was seen', async 
   expect([await leads('old'), await leads('new'), await leads('old')]).toEqual([true, true, false]);
 });
 
+test('MySQL is asked for its sources only beside other nodes, and a missing right is named', async () => {
+  async function run(node: string, statement: string) {
+    if (statement.startsWith('SHOW')) throw Object.assign(new Error('Access denied'), { errno: 1227 });
+    return { rows: [{ readOnly: Number(node === 'read-only') }], changed: 0 };
+  }
+  const single = mysqlRoles(run, { nodes: ['a'] });
+  expect(await single.leads('a')).toBe(true);
+  expect(single.missingRight()).toBeUndefined();
+  const nodes = ['a', 'writable', 'read-only'];
+  const several = mysqlRoles(run, { nodes, leader: 'a' });
+  expect(await Promise.all(nodes.map(several.leads))).toEqual([true, false, false]);
+  expect(several.missingRight()).toContain('REPLICATION CLIENT');
+});
+
 describe('redis', () => {
   /** A client of a server that answers by the name of the command, and closes the connection if it has no answer. */
   async function scripted(replies: Readonly<Record<string, string>>, options: Partial<RedisOptions> = {}) {
     const received: string[] = [];
     const answer = (socket: Socket, request: Buffer) => {
       const name = String(request).split('\r\n')[2]?.toUpperCase() ?? '';
-      if (name === 'INFO') return socket.write('+valkey_version:9.1.0\r\n');
+      if (name === 'INFO' && !('INFO' in replies)) return socket.write('+valkey_version:9.1.0\r\n');
       received.push(name);
       return name in replies ? socket.write(`${replies[name]}\r\n`) : socket.destroy();
     };
@@ -81,6 +95,12 @@ describe('redis', () => {
     const client = closeAfterTest(await redisClient({ nodes: ['a'], addresses: { a: port }, ...options }));
     return { received, operations: await client.prepare(0) };
   }
+
+  test('an account that is denied INFO is enough', async () => {
+    const HELLO = '*6\r\n+server\r\n+valkey\r\n+version\r\n+9.1.0\r\n+role\r\n+master';
+    const { operations } = await scripted({ INFO: '-NOPERM no permissions', HELLO }, { failover: true });
+    expect(operations.serverVersion).toBe('Valkey 9.1.0');
+  });
 
   test.each([
     ['-NOAUTH Authentication required.', 'a: NOAUTH Authentication required. (see sentinelPassword)'],

@@ -5,6 +5,7 @@
 
 import { durations } from '../../host/durations.ts';
 import { Refusal } from './answers.ts';
+import { BackOff } from './backOff.ts';
 
 /** Writes that wait for a replica pile up, and must leave some of PostgreSQL's usual 100 connections to reads. */
 const MOST_BUSY = 40;
@@ -24,6 +25,7 @@ export class Connections<Connection> {
   /** For each connection that serves a call, what makes that call fail. */
   readonly #failures = new Map<Connection, (error: Error) => void>();
   readonly #busy = new Map<string, number>();
+  readonly #backOffs = new Map<string, BackOff>();
   #isClosed = false;
 
   constructor(
@@ -83,8 +85,12 @@ export class Connections<Connection> {
 
   async #connect(server: string): Promise<Connection> {
     let connection: Connection | undefined;
+    const backOff = this.#backOffs.get(server) ?? new BackOff();
+    this.#backOffs.set(server, backOff);
+    const connect = async () =>
+      this.#isClosed ? undefined : this.connector.connect(server, () => this.#drop(connection));
     try {
-      if (!this.#isClosed) connection = await this.connector.connect(server, () => this.#drop(connection));
+      connection = await backOff.attempt(connect);
     } catch (error) {
       throw new Refusal(error);
     }

@@ -179,9 +179,9 @@ export async function mongodbClient(options: MongodbOptions): Promise<Replicatio
     database = 'tabletproof',
     timeoutMs = durations.clients.callMs,
   } = options;
-  const connect = (server: string, maxPoolSize: number) =>
+  const connectAs = (authSource: string, server: string, maxPoolSize: number) =>
     new mongo.MongoClient(`mongodb://${authorityOf(options, server)}`, {
-      ...(password !== undefined && { auth: { username: user, password }, authSource: 'admin' }),
+      ...(password !== undefined && { auth: { username: user, password }, authSource }),
       directConnection: true,
       // A second attempt could be refused after the first has taken effect.
       retryWrites: false,
@@ -194,6 +194,13 @@ export async function mongodbClient(options: MongodbOptions): Promise<Replicatio
       connectTimeoutMS: durations.clients.connectMs,
       socketTimeoutMS: timeoutMs,
     }).connect();
+  // The account of an application is mostly kept in its own database.
+  const connect = (server: string, maxPoolSize: number) =>
+    connectAs('admin', server, maxPoolSize).catch((error: unknown) =>
+      memberOf(error, 'codeName') === 'AuthenticationFailed'
+        ? connectAs(database, server, maxPoolSize)
+        : Promise.reject(error),
+    );
   const clients = new Map<string, Promise<MongoClient>>();
   let isClosed = false;
   /** Writes that wait for a majority fill a pool, and must not keep the client from finding the next primary. */

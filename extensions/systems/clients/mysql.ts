@@ -44,6 +44,7 @@ const refusals: ReadonlySet<unknown> = new Set([
 const ALL_ROWS = 'LIMIT 1000000000';
 const ER_PARSE_ERROR = 1064;
 const ER_UNKNOWN_SYSTEM_VARIABLE = 1193;
+const ER_SPECIFIC_ACCESS_DENIED = 1227;
 
 /** Whether an error of mysql2 says that the statement has changed nothing. */
 export function isMysqlRefusal(error: unknown): boolean {
@@ -118,16 +119,37 @@ function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'wr
   };
 }
 
-/** Replicas are often left writable, so a server leads only if it also follows no other. */
-async function isPrimary(run: RunSql, node: string): Promise<boolean> {
+async function isWritable(run: RunSql, node: string): Promise<boolean> {
   const [settings] = (await run(node, 'SELECT @@read_only AS readOnly')).rows;
-  if (!['0', 'OFF'].includes(String(settings?.readOnly))) return false;
+  return ['0', 'OFF'].includes(String(settings?.readOnly));
+}
+
+async function followsNone(run: RunSql, node: string): Promise<boolean> {
   // MySQL before 8.0.22 knows only the older statement, and 8.4 only the newer one.
   const sources = await run(node, 'SHOW REPLICA STATUS').catch((error: unknown) =>
     memberOf(error, 'errno') === ER_PARSE_ERROR ? run(node, 'SHOW SLAVE STATUS') : Promise.reject(error),
   );
   // Each member of a group has such channels, also its primary.
   return sources.rows.every(({ Channel_Name }) => String(Channel_Name).startsWith('group_replication_'));
+}
+
+/**
+ * Replicas are often left writable, so a server leads only if it also follows no other. That question needs a right
+ * which the account of an application lacks, so a single node is not asked, and a refusal leaves the question out.
+ */
+export function mysqlRoles(run: RunSql, { nodes, leader }: Pick<SqlOptions, 'nodes' | 'leader'>) {
+  let missingRight: string | undefined;
+  async function leads(node: string): Promise<boolean> {
+    if (!(await isWritable(run, node))) return false;
+    try {
+      return nodes.length === 1 || (await followsNone(run, node));
+    } catch (error) {
+      if (memberOf(error, 'errno') !== ER_SPECIFIC_ACCESS_DENIED) throw error;
+      missingRight = 'REPLICATION CLIENT (in MariaDB, REPLICA MONITOR)';
+      return leader === undefined || node === leader;
+    }
+  }
+  return { leads, missingRight: () => missingRight };
 }
 
 /** A client that logs in as `root` and creates the database `tabletproof`, unless the options name others. */
@@ -163,13 +185,14 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
     readOwnCopy: singly(sessionsOf(forOwnCopies)),
   };
   const galera = { replicated: singly(dialect.writing), local: singly(sessionsOf(forMarks)) };
-  const leads = (node: string) => isPrimary(dialect.read, node);
+  const { leads, missingRight } = mysqlRoles(dialect.read, options);
   const routes = routesFor(options, selfDeclaredLeader(options.nodes, leads));
   return adopted<SqlClient>(options, {
     prepare: (waitMs) => prepareSql(options, dialect, routes, waitMs),
     catchUp: () => galeraCatchUp(options.nodes, quotedDatabase, galera),
     settingsOf: async (node) => settingsIn((await dialect.read(node, MYSQL_SETTINGS)).rows),
     leads,
+    missingRight,
     query: async (server, statement, values) => (await dialect.read(server, statement, values)).rows,
     async close() {
       for (const connections of [forWrites, forReads, forOwnCopies, forMarks]) connections.close();
@@ -184,6 +207,17 @@ function retriesMs(services: readonly ServiceView[]): readonly number[] {
   return services
     .filter((each) => each.says(ATTACHES))
     .map((each) => 1000 * Number(each.setting([/(?:MASTER|SOURCE)_CONNECT_RETRY\s*=\s*(\d+)/i])?.value ?? 60));
+}
+
+/** A random password replaces the one that is given, and the client connects from another host. */
+function isRootClosed(node: ServiceView): boolean {
+  const isRandom = node.setting([
+    'MARIADB_RANDOM_ROOT_PASSWORD',
+    'MYSQL_RANDOM_ROOT_PASSWORD',
+    'MYSQL_ONETIME_PASSWORD',
+  ]);
+  const host = node.setting(['MARIADB_ROOT_HOST', 'MYSQL_ROOT_HOST'])?.value ?? '%';
+  return isRandom !== undefined || !host.includes('%');
 }
 
 function guess(nodes: readonly ServiceView[]): Guesses {
@@ -219,7 +253,11 @@ export const mysql: Protocol<Isolation> = {
     dataFrom: ['--datadir', '--data-dir'],
     dataFolders: /^\/var\/lib\/mysql$/,
     logins: [
-      { user: ['MARIADB_ROOT_USER', 'MYSQL_ROOT_USER'], password: ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD'] },
+      {
+        user: ['MARIADB_ROOT_USER', 'MYSQL_ROOT_USER'],
+        password: ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD'],
+        isClosed: isRootClosed,
+      },
       { user: ['MARIADB_USER', 'MYSQL_USER'], password: ['MARIADB_PASSWORD', 'MYSQL_PASSWORD'] },
     ],
     databaseFrom: ['MARIADB_DATABASE', 'MYSQL_DATABASE'],

@@ -36,6 +36,14 @@ export interface ServiceView {
 /** Keys for the block, each with its value and the reason for that. */
 export type Guesses = Readonly<Record<string, readonly [value: unknown, reason: string]>>;
 
+/** Where an image takes the name and the password of an account from. */
+export interface Account {
+  readonly user: Sources;
+  readonly password: Sources;
+  /** Whether other settings keep the client from logging in with them. */
+  isClosed?(service: ServiceView): boolean;
+}
+
 /** The conventions of the usual images of a protocol's servers. */
 export interface Recognition {
   /** Matches the names of its images and programs. */
@@ -51,7 +59,7 @@ export interface Recognition {
   /** Matches the folders in which its images keep their data. */
   readonly dataFolders?: RegExp;
   /** Each is a way to log in. */
-  readonly logins?: readonly { readonly user: Sources; readonly password: Sources }[];
+  readonly logins?: readonly Account[];
   /** Only a client with this has the key `database`. */
   readonly databaseFrom?: Sources;
   /** The user and the password that an image has without any variable. */

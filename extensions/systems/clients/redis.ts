@@ -128,6 +128,18 @@ function leaderBySentinels(options: RedisOptions, client: Pick<RedisClient, 'com
   );
 }
 
+/** The account of an application is often denied INFO. HELLO needs no right, and tells the role, the mode and the version. */
+async function infoOf(command: RedisClient['command'], server: string, section: string): Promise<string> {
+  try {
+    return String(await command(server, 'INFO', section));
+  } catch (error) {
+    if (!/^(NOPERM|ERR unknown command)/.test(messageOf(error))) throw error;
+    const fields = [await command(server, 'HELLO', 2)].flat();
+    const field = (name: string) => String(fields[fields.indexOf(name) + 1]);
+    return `role:${field('role')}\nserver_mode:${field('mode')}\n${field('server')}_version:${field('version')}`;
+  }
+}
+
 function versionIn(info: string): string {
   if (/^redis_mode:cluster|^server_mode:cluster/m.test(info))
     throw new Error('this is Redis Cluster, which is sharded; the client redis needs a primary with its replicas');
@@ -205,7 +217,7 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
   const forReads = new Connections(connector, timeoutMs);
   const command: RedisClient['command'] = (server, name, ...args) =>
     forReads.use(server, (connection) => connection.call(name, ...args));
-  const leads = async (node: string) => /^role:master/m.test(String(await command(node, 'INFO', 'replication')));
+  const leads = async (node: string) => /^role:master/m.test(await infoOf(command, node, 'replication'));
   const routes =
     sentinels.length > 0
       ? routesFor({ ...options, failover: true }, leaderBySentinels(options, { command, leads }))
@@ -214,9 +226,9 @@ export async function redisClient(options: RedisOptions): Promise<RedisClient> {
     async prepare(waitMs) {
       const info = await retry(async () => {
         if (sentinels.length > 0) await firstOf(sentinels, (sentinel) => monitoredBy(options, { command }, sentinel));
-        return routes.read((server) => command(server, 'INFO', 'server'));
+        return routes.read((server) => infoOf(command, server, 'server'));
       }, waitMs);
-      const serverVersion = versionIn(String(info));
+      const serverVersion = versionIn(info);
       await awaitDiscovery(sentinels, nodes.length - 1, (sentinel) => command(sentinel, 'SENTINEL', 'MASTERS'));
       return { ...operationsOn(options, routes, forWrites, forReads), serverVersion };
     },

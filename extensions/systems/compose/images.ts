@@ -13,7 +13,7 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { accepting, persistently } from '../../host/containers/attempts.ts';
 import type { Engine, Lease } from '../../host/containers/engine.ts';
-import { type ImageVolumes, isWithin, normalized, unmountedDataOf } from './copy/dataFolders.ts';
+import { type ImageVolumes, isWithin, normalized, staysEmpty, unmountedDataOf } from './copy/dataFolders.ts';
 import type { Cluster } from './file/cluster.ts';
 import { type Service, type Settings, without } from './file/project.ts';
 import { withoutPasswords } from './file/secrets.ts';
@@ -27,7 +27,7 @@ function announce(text: string): void {
 export interface Images {
   readonly names: ReadonlyMap<string, string>;
   readonly volumes: ImageVolumes;
-  /** Those of `volumes` that the images declare, so that Docker makes an anonymous volume for each. */
+  /** The folders that the images declare, so that Docker makes an anonymous volume for each. */
   readonly declaredVolumes: ImageVolumes;
   /** Those that were built: by the `image` of a service, which others may use too, or else by its `build`. */
   readonly built: ReadonlyMap<string, string>;
@@ -43,6 +43,9 @@ export async function startOfImage(engine: Engine, image: string) {
   const { Entrypoint, Cmd } = (await inspect(engine, image))?.Config ?? {};
   return { entrypoint: [Entrypoint ?? []].flat(), command: [Cmd ?? []].flat() };
 }
+
+const variablesIn = (pairs: readonly string[] | null | undefined) =>
+  new Map(pairs?.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
 
 function failing(what: string): (error: unknown) => never {
   return (error) => {
@@ -142,11 +145,14 @@ export async function imagesOf(engine: Engine, cluster: Cluster, before?: Images
       await pull(engine, cluster, name, service);
     }
     names.set(name, image);
-    const { Volumes, WorkingDir = '' } = (await inspect(engine, image))?.Config ?? {};
+    const { Volumes, WorkingDir = '', Env } = (await inspect(engine, image))?.Config ?? {};
     const declared = Object.keys(Volumes ?? {}).map(normalized);
     const unmounted = cluster.nodes.includes(name) ? unmountedDataOf(cluster, name, WorkingDir) : [];
     declaredVolumes.set(name, declared);
-    volumes.set(name, [...declared, ...unmounted.filter((path) => !declared.some((each) => isWithin(path, each)))]);
+    const used = declared.filter(
+      (path) => !cluster.nodes.includes(name) || !staysEmpty(cluster, name, path, variablesIn(Env)),
+    );
+    volumes.set(name, [...used, ...unmounted.filter((path) => !declared.some((each) => isWithin(path, each)))]);
   }
   return { names, volumes, declaredVolumes, built };
 }

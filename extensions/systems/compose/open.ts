@@ -192,7 +192,7 @@ async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Prom
   await scout.close();
   const operator = new ComposeOperator(stack);
   const { opened, operations } = await clientFor(stack, roles, operator);
-  if (cluster.block.leader === ANY_NODE) await expectJoined(stack, operations);
+  if (cluster.block.leader === ANY_NODE || scout.missingRight?.() !== undefined) await expectJoined(stack, operations);
 
   seen.first ??= { blueprint, settings: await settingsOf(cluster, opened.client), leader: roles.leader, quorum };
   const catchUp = await catchUpOf(cluster, opened.client);

@@ -79,7 +79,10 @@ export function settlingOf({ block, project, protocol }: Cluster): {
 export async function designOf(stack: Stack, client: Client): Promise<Design> {
   const { block, protocol, nodes } = stack.blueprint.cluster;
   if (isSharded(block)) return { roles: {}, notes: [] };
-  const design = await rolesOf(stack, client);
+  const found = await rolesOf(stack, client);
+  const right = client.missingRight?.();
+  const unasked = `The account lacks ${right}, so the nodes were not asked whom they follow.`;
+  const design = right === undefined ? found : { ...found, notes: [...found.notes, unasked] };
   if (block.quorum !== undefined) return { ...design, quorum: block.quorum };
   // Replication from a leader is asynchronous unless somebody says otherwise.
   const hasLeader = design.roles.leader !== undefined || design.roles.failover === true;

@@ -133,7 +133,7 @@ export async function runSetup(stack: Stack, client: Client, commands: readonly 
  * the tables were created may never get them.
  */
 export function soleLeader(stack: Stack, client: Client, declared: string | undefined): Promise<string> {
-  const { protocol, nodeEndpoints } = stack.blueprint.cluster;
+  const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
   const nodes = nodeEndpoints.map(({ name }) => name);
   const ask = (node: string) =>
     client.leads(node).catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`)));
@@ -142,6 +142,13 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
     const leaders = nodes.filter((_, nth) => answers[nth]);
     const [leader] = leaders;
     if (leader === undefined) throw new Error('no node takes writes');
+    const right = client.missingRight?.();
+    if (leaders.length > 1 && right !== undefined) {
+      // Only a leader that never moves can be taken on the block's word.
+      if (declared !== undefined && leaders.includes(declared) && block.procedures === undefined) return declared;
+      const advice = 'Grant that, set read_only on the replicas, or name a fixed leader in x-tabletproof';
+      throw new Lasting(`${leaders.join(' and ')} take writes, and it needs ${right} to ask which follows. ${advice}`);
+    }
     if (leaders.length > 1) {
       const orAny = protocol.leadership === 'primary' ? ', or say `leader: any` if every node takes writes' : '';
       const advice = `Start replication under setup in x-tabletproof${orAny}`;
@@ -153,7 +160,10 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
   });
 }
 
-/** Waits until each node has the test's tables. Where all take writes, nothing else shows that they belong together. */
+/**
+ * Waits until each node has the test's tables. Nothing else shows that they belong together where all take writes, or
+ * where the account may not ask whom they follow.
+ */
 export async function expectJoined(stack: Stack, { readNode }: Operations): Promise<void> {
   const read = (node: string) =>
     readNode?.(node).catch((error: unknown) => {

@@ -8,7 +8,7 @@ import type { Cluster } from '../file/cluster.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { isRestarted } from '../file/restartPolicy.ts';
 import { clusterOf } from '../testing/projects.ts';
-import { unmountedDataOf } from './dataFolders.ts';
+import { staysEmpty, unmountedDataOf } from './dataFolders.ts';
 import { GATE } from './gate.ts';
 import { missingFiles, notesOn } from './notes.ts';
 import { fixedNetworks, holderOf, rewrite } from './rewrite.ts';
@@ -201,4 +201,21 @@ test.each([
     );
   expect(addressesIn('lan')).toEqual(['172.28.0.2', ofB, ofInit, '172.28.0.254', ofGate]);
   expect(addressesIn('default')).toEqual([]);
+});
+
+test.each<[string, Record<string, string>, string, boolean]>([
+  ['the data is in a mount within it', { PGDATA: '/pg/data' }, '/pg/data', true],
+  ['the data is in a mount elsewhere', { PGDATA: '/srv/data' }, '/srv', true],
+  ["the image's own folder is mounted", {}, '/pg/18', true],
+  ["the image's own folder is not mounted", {}, '/pg/data', false],
+  ['a setting puts the log there', { PGDATA: '/pg/data', POSTGRES_INITDB_WALDIR: '/pg/wal' }, '/pg/data', false],
+  ['it is mounted itself', { PGDATA: '/pg/data' }, '/pg', false],
+])('whether the volume of an image stays empty if %s', (_, environment, target, expected) => {
+  const cluster = clusterOf({ a: { environment, volumes: [volume('data', target)] } }, { client: 'postgres' });
+  expect(staysEmpty(cluster, 'a', '/pg', new Map([['PGDATA', '/pg/18/docker']]))).toBe(expected);
+});
+
+test('a capability to read any file is replaced by one that stays within the container', () => {
+  const { a } = rewritten(clusterOf({ a: { cap_add: ['CHOWN', 'CAP_DAC_READ_SEARCH'] } })).services;
+  expect(a?.cap_add).toEqual(['CHOWN', 'DAC_OVERRIDE']);
 });

@@ -82,6 +82,29 @@ export function unmountedDataOf(cluster: Cluster, node: string, workingFolder: s
   return given.startsWith('/') || folder === '/' || covered.some((each) => isWithin(folder, each)) ? [] : [folder];
 }
 
+/**
+ * Whether a volume that a node's image declares stays empty, since a mount elsewhere or within it has the server's
+ * folder, and no setting names another path in it.
+ * @param ofImage the variables that the image sets.
+ */
+export function staysEmpty(
+  cluster: Cluster,
+  node: string,
+  volume: string,
+  ofImage: ReadonlyMap<string, string>,
+): boolean {
+  const { dataFrom = [] } = cluster.protocol.recognition;
+  const [preset] = dataFrom.flatMap((source) => (typeof source === 'string' && ofImage.get(source)) || []);
+  const folder = serverFolderOf(cluster, node) ?? preset;
+  const mount = folder === undefined ? undefined : mountAround(cluster, node, folder);
+  if (mount === undefined || isWithin(volume, normalized(mount.target))) return false;
+  const { texts, variables } = viewOf(cluster.project, node);
+  const paths = [...texts, ...Object.values(variables)].join(' ').match(/\/[\w./-]+/g) ?? [];
+  const isInVolume = (path: string) =>
+    isWithin(path, volume) && (mountAround(cluster, node, path)?.target.length ?? 0) < volume.length;
+  return isInVolume(volume) && !paths.some(isInVolume);
+}
+
 /** The data folders of a node: those of the block, or else its volumes and the mounts at usual places. */
 export function dataFoldersOf(cluster: Cluster, node: string, images: ImageVolumes): readonly string[] {
   const { project, nodes, block } = cluster;

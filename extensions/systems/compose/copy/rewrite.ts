@@ -17,6 +17,7 @@ import {
   without,
 } from '../file/project.ts';
 import { isRestarted, mostRestarts } from '../file/restartPolicy.ts';
+import { confinedCapability } from '../file/safety.ts';
 import { ipv4Subnets, networksOf, withAllAddresses } from './addresses.ts';
 import { GATE, gate, namesByNetwork } from './gate.ts';
 import type { Access, Storage } from './storage.ts';
@@ -130,6 +131,7 @@ function confined(cluster: Cluster, storage: Storage, copy: Copy, name: string, 
     ...commonSettings(copy),
     ...networkingOf(cluster, name, service),
     image: copy.images.get(name) ?? '',
+    ...(service.cap_add && { cap_add: [...new Set(service.cap_add.map(confinedCapability))] }),
     // With `always`, a container that was left behind would come back with the engine.
     restart: isRestarted(service, 1) ? ['on-failure', mostRestarts(service) ?? []].flat().join(':') : 'no',
     deploy: { resources: service.deploy?.resources ?? {} },

@@ -72,9 +72,9 @@ function expectOrdinary(path: string): Stats | undefined {
   return stats;
 }
 
-function pathFlaw(service: string, key: string, path: string, error: unknown): Flaw {
+function pathFlaw({ nodes }: Cluster, service: string, key: string, path: string, error: unknown): Flaw {
   const reason = error instanceof UnsafePath ? error.message : `cannot be checked (${messageOf(error)})`;
-  return refusal(service, key, `has ${path || 'a path'}, which ${reason}`);
+  return refusal(service, key, `has ${path || 'a path'}, which ${reason}`, nodes);
 }
 
 /** What the copy has in the place of the file's mounts. A file that a procedure applies finds the same again. */
@@ -261,7 +261,7 @@ export class Storage {
     try {
       return work();
     } catch (error) {
-      this.flaws.push(pathFlaw(service, key, path, error));
+      this.flaws.push(pathFlaw(this.cluster, service, key, path, error));
       return undefined;
     }
   }
@@ -271,14 +271,15 @@ export class Storage {
  * Refuses sockets, devices and the host's system, which needs no image and so no engine.
  * @throws DataError
  */
-export function expectOrdinaryMounts({ files, project }: Cluster): void {
+export function expectOrdinaryMounts(cluster: Cluster): void {
+  const { files, project } = cluster;
   const flaws = Object.entries(project.services).flatMap(([name, { volumes = [] }]) =>
     volumes.flatMap(({ type, source = '' }) => {
       try {
         if (type === 'bind') expectOrdinary(source);
         return [];
       } catch (error) {
-        return pathFlaw(name, 'volumes', source, error);
+        return pathFlaw(cluster, name, 'volumes', source, error);
       }
     }),
   );

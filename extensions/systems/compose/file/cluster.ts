@@ -167,7 +167,10 @@ export function clusterWith(files: ComposeFiles, block: Block): Cluster {
   const started = Object.entries(given.services).filter(
     ([name, service]) => !skip.includes(name) && replicasOf(service) > 0,
   );
-  const flaws = [...unsafeSettings({ ...given, services: Object.fromEntries(started) }), ...unfitNodes(block, given)];
+  const flaws = [
+    ...unsafeSettings({ ...given, services: Object.fromEntries(started) }, block.nodes),
+    ...unfitNodes(block, given),
+  ];
   if (flaws.length > 0) throw errorOf(files, flaws);
 
   const project = withOneContainerEach(given, skip);

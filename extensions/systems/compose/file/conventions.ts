@@ -31,12 +31,14 @@ export interface Login {
 export function loginFor(block: Pick<Block, 'client' | 'user' | 'password' | 'database'>, service: ServiceView): Login {
   const { recognition } = protocolNamed(block.client);
   const { logins = [], databaseFrom = [] } = recognition;
-  const offered = logins.map(({ user, password }) => ({
+  const offered = logins.map(({ user, password, isClosed }) => ({
     user: service.setting(user),
     password: service.setting(password),
+    isOpen: isClosed?.(service) !== true,
   }));
   const named = offered.find(({ user }) => user !== undefined && user.value === block.user);
-  const usable = block.user === undefined ? offered.find(({ password }) => password !== undefined) : undefined;
+  const usable =
+    block.user === undefined ? offered.find(({ password, isOpen }) => isOpen && password !== undefined) : undefined;
   const chosen = named ?? usable ?? offered[0];
   const user = block.user === undefined ? chosen?.user : undefined;
   const password = block.password === undefined ? chosen?.password : undefined;

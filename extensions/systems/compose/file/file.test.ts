@@ -101,6 +101,8 @@ describe('the block', () => {
     expect(asRoot.login).toMatchObject({ user: undefined, password: 'of-the-root' });
     expect(asRoot.notes).toEqual(['The client takes MYSQL_ROOT_PASSWORD from a.']);
     expect(clusterOf({ a: { environment } }, { user: 'app' }).login.password).toBe('of-the-app');
+    for (const closing of [{ MYSQL_RANDOM_ROOT_PASSWORD: '1' }, { MARIADB_ROOT_HOST: 'localhost' }])
+      expect(clusterOf({ a: { environment: { ...environment, ...closing } } }).login.user).toBe('app');
   });
 });
 
@@ -137,6 +139,12 @@ describe('what cannot be confined', () => {
   ])('%j is refused by name, unless the service is skipped', (monitor, named) => {
     expect(() => clusterOf({ monitor })).toThrow(new RegExp(`compose.yaml:\\d+:\\d+: monitor: ${named}`));
     expect(Object.keys(clusterOf({ monitor }, { skip: ['monitor'] }).project.services)).toEqual(['a', 'b']);
+  });
+
+  test('the advice is never to skip a node', () => {
+    expect(() => clusterOf({ a: { privileged: true } })).toThrow(
+      /Remove it for the test, as .*privileged: !reset null`$/,
+    );
   });
 
   test('harmless settings pass', () => {

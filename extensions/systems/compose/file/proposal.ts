@@ -14,7 +14,7 @@ import { namesHost } from './destinations.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { unsafeSettings } from './safety.ts';
-import { DASHBOARD, followsBySettings, primaryAmong } from './servers.ts';
+import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong } from './servers.ts';
 import { isApplication, type SeenStore, storesIn } from './stores.ts';
 import { switchoverFor } from './switchovers.ts';
 import { imageName, type View, viewOf } from './view.ts';
@@ -112,8 +112,7 @@ function skipGuess(project: Project, { store, stores, others }: Choice, needed: 
   const isSingle = containersOfAll(project, nodes).length <= 1;
   const isOfStore = (view: View): boolean =>
     nodes.some(({ image }) => image === view.image && view.service.build === undefined) ||
-    (protocol !== undefined &&
-      (view.isLabelled(protocol.recognition.servers) || protocol.recognition.isVoter?.(view) === true));
+    (protocol !== undefined && (isNamedAfter(view, protocol) || protocol.recognition.isVoter?.(view) === true));
   const isOtherStore = (view: View): boolean =>
     stores.some((each) => each.nodes.includes(view)) && protocol?.recognition.isVoter?.(view) !== true;
   const isWaitedFor = ({ name }: View) => others.some(({ service }) => name in (service.depends_on ?? {}));

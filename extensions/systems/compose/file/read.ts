@@ -6,7 +6,7 @@ import { parseAnyYaml, topOfYaml } from '../../../../adapters/documents/yaml.ts'
 import { DataError, dataErrorOf } from '../../../../fixtures/errors.ts';
 import { readTextFile } from '../../../../fixtures/fileForm.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
-import { jsonIn } from '../../../../model/util/json.ts';
+import { isObject, jsonIn } from '../../../../model/util/json.ts';
 import { ComposeFailure, type ComposeOutput, runCompose } from '../../../host/containers/compose.ts';
 import { type Guarding, startGuard } from '../../../host/containers/guard.ts';
 import { durations } from '../../../host/durations.ts';
@@ -35,10 +35,21 @@ export interface ComposeFiles {
   readonly warnings?: readonly Flaw[];
 }
 
-function adviceWithoutServices(paths: readonly string[]): string {
-  return paths.every((path) => topOfYaml(readTextFile(path)).has('x-tabletproof'))
-    ? `your compose file before this one, as in system:compose.yaml,${paths.join(',')}`
-    : 'the key `services` at the top. Compose no longer reads its first format, which had none';
+/** Compose's first format had the services at the top. */
+function isOfFirstFormat(path: string): boolean {
+  const parsed = parsedFile(path);
+  const top = 'value' in parsed && isObject(parsed.value) ? Object.entries(parsed.value) : [];
+  return top.some(([key, value]) => !key.startsWith('x-') && isObject(value) && ('image' in value || 'build' in value));
+}
+
+function adviceOn(paths: readonly string[]): string {
+  const tops = paths.map((path) => topOfYaml(readTextFile(path)));
+  const hasServices = tops.some((top) => top.has('services') || top.has('include'));
+  if (!hasServices && tops.every((top) => top.has('x-tabletproof')))
+    return `your compose file before this one, as in system:compose.yaml,${paths.join(',')}`;
+  return !hasServices && paths.some(isOfFirstFormat)
+    ? 'the key `services` at the top. Compose no longer reads its first format, which had none'
+    : 'files that `docker compose config` accepts';
 }
 
 function unreadable(paths: readonly string[], { message }: ComposeFailure): DataError {
@@ -46,10 +57,7 @@ function unreadable(paths: readonly string[], { message }: ComposeFailure): Data
   const found = message
     .replace(/(escape any \$ with another \$\.).*/s, '$1')
     .replace(/( in variable name| quoted value) .*/s, '$1');
-  const hasServices = paths.some((path) =>
-    ['services', 'include'].some((key) => topOfYaml(readTextFile(path)).has(key)),
-  );
-  const expected = hasServices ? 'files that `docker compose config` accepts' : adviceWithoutServices(paths);
+  const expected = adviceOn(paths);
   return new DataError(paths.join(','), { pointer: '', found: `Compose says: ${found}`, expected });
 }
 

@@ -1,5 +1,6 @@
 /** Guesses the commands that list and restore the usual dumps of PostgreSQL, MySQL and MongoDB, and archives of a volume. */
 
+import { basename } from 'node:path';
 import { shellWord } from '../../../../reports/shellWord.ts';
 import type { Protocol } from '../../clients/protocol.ts';
 import { loginFor } from './conventions.ts';
@@ -19,6 +20,7 @@ export interface BackupSite {
   readonly ending: string | undefined;
 }
 
+const FOR_BACKUPS = /backup|dump|archive/i;
 const ENDING =
   /\.(?:sql|dump|pgdump|archive|tar)\.(?:gz|zst|xz|bz2|age|gpg|enc)\b|\.(?:sql|dump|pgdump|backup|archive|tgz|tar|gz)\b(?![\w.]*\/)/g;
 const unpackers: Readonly<Record<string, string>> = {
@@ -29,14 +31,36 @@ const unpackers: Readonly<Record<string, string>> = {
   bz2: 'bzip2 -dc',
 };
 
-/** The longest ending wins, since a script may compress its dump in a second step. */
-function endingIn(script: string): string {
-  const [longest = ''] = (script.replace(/^\s*#.*/gm, '').match(ENDING) ?? []).toSorted(
-    (one, other) => other.length - one.length,
-  );
-  const isCompressedLater =
-    !/\.(t?gz|zst|xz|bz2)$/.test(longest) && /(^|[;&]\s*)\s*gzip\s+(-\w+\s+)*["$/]/m.test(script);
-  return isCompressedLater ? `${longest}.gz` : longest;
+const COMPRESSED = /\.(t?gz|zst|xz|bz2)$/;
+
+/** An ending without its compression. */
+const formatOf = (ending: string): string => ending.replace('.tgz', '.tar').replace(COMPRESSED, '');
+
+/**
+ * The longest ending wins, since a script may compress its dump in a second step. A script may also choose among
+ * several ways to compress, so the others of the same format follow.
+ */
+function endingsIn(script: string): readonly string[] {
+  const all = [...new Set(script.replace(/^\s*#.*/gm, '').match(ENDING))];
+  const [longest = ''] = all.toSorted((one, other) => other.length - one.length);
+  if (!COMPRESSED.test(longest))
+    return [/(^|[;&]\s*)\s*gzip\s+(-\w+\s+)*["$/]/m.test(script) ? `${longest}.gz` : longest];
+  return [
+    longest,
+    ...all.filter((each) => each !== longest && COMPRESSED.test(each) && formatOf(each) === formatOf(longest)),
+  ];
+}
+
+/** The command that prints a backup with one of these endings as plain text. */
+function unpackerOf(endings: readonly string[]): string {
+  const commandFor = (ending = '') => `${unpackers[ending.split('.').at(-1) ?? ''] ?? 'cat'} "$SNAPSHOT"`;
+  if (endings.length === 1) return commandFor(endings[0]);
+  return `case $SNAPSHOT in ${endings.map((ending) => `*${ending}) ${commandFor(ending)} ;;`).join(' ')} esac`;
+}
+
+function namedWith(endings: readonly string[]): string {
+  const tests = endings.map((ending) => `-name '*${ending}'`).join(' -o ');
+  return endings.length === 1 ? tests : `\\( ${tests} \\)`;
 }
 
 /** The mount of the backup service that has the node's data. */
@@ -47,14 +71,21 @@ function sharedMount({ job, node }: BackupSite): Mount | undefined {
   return job.service.volumes?.find(({ source = '' }) => sources?.includes(source));
 }
 
+/** A folder that the script or a variable names counts for more than one whose own name suits backups. */
 function folderOf(site: BackupSite): string | undefined {
   const mounts = (site.job.service.volumes ?? []).filter(
     (mount) => !mount.read_only && mount !== sharedMount(site) && !/\.\w+$|log/.test(mount.target),
   );
-  return (
-    mounts.find(({ source, target }) => /backup|dump|archive/i.test(`${source?.split('/').at(-1)} ${target}`)) ??
-    mounts[0]
-  )?.target;
+  const { script, job } = site;
+  const paths = [script, job.command, ...Object.values(job.variables)].join(' ').match(/(?<![\w.])\/[\w./-]+/g) ?? [];
+  const named = mounts.filter(({ target }) =>
+    paths.some((path) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`) && !path.endsWith('.sh')),
+  );
+  const suiting = (some: readonly Mount[]) =>
+    some.find(({ target }) => FOR_BACKUPS.test(target)) ??
+    some.find(({ source = '' }) => FOR_BACKUPS.test(basename(source)));
+  const suitsByPath = mounts.find(({ target }) => FOR_BACKUPS.test(target));
+  return (suiting(named) ?? suitsByPath ?? named[0] ?? suiting(mounts) ?? mounts[0])?.target;
 }
 
 /** How a shell of the backup service gets the password. It is never written into the block. */
@@ -111,7 +142,9 @@ function intoMongodb(site: BackupSite, ending: string): string {
       ? `${restore} --archive="$SNAPSHOT"`
       : `gunzip -c "$SNAPSHOT" | ${restore} --archive`;
   if (!/\.(tar|tgz)/.test(ending)) return `${restore} "$SNAPSHOT"`;
-  const dump = `"$(dirname "$(find "$dump" -name '*.bson*' | head -n 1)")${url ? '' : '/..'}"`;
+  const ofDatabase = `"$(dirname "$(find "$dump" -name '*.bson*' | head -n 1)")"`;
+  // mongorestore misreads a path that ends with two dots.
+  const dump = url ? ofDatabase : `"$(dirname ${ofDatabase})"`;
   return `dump=$(mktemp -d) && tar -xf "$SNAPSHOT" -C "$dump" && ${restore} ${dump}`;
 }
 
@@ -135,12 +168,13 @@ export function restoringFor(site: BackupSite): { readonly list: string; readonl
   const { script, protocol } = site;
   const stanza = site.job.setting(['PGBACKREST_STANZA'])?.value ?? /--stanza[= ]"?([\w-]+)/.exec(script)?.[1] ?? 'main';
   if (/\bpgbackrest\b/.test(script)) return withPgBackRest(`pgbackrest --stanza=${stanza}`);
-  const ending = site.ending ?? endingIn(script);
+  const endings = site.ending === undefined ? endingsIn(script) : [site.ending];
+  const [ending = ''] = endings;
   const folder = folderOf(site);
   const isFolderDump = /\bmongodump\b/.test(script) && ending === '';
-  const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f -name '*${ending}'`;
+  const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f ${namedWith(endings)}`;
   const list = folder === undefined ? '' : `find ${shellWord(folder)} ${pattern} ! -name '.*'`;
-  const unpack = `${unpackers[ending.split('.').at(-1) ?? ''] ?? 'cat'} "$SNAPSHOT"`;
+  const unpack = unpackerOf(endings);
   const shared = sharedMount(site);
   const isDump = /dump\b|dumpall\b/.test(script) || (script === '' && !ending.includes('.tar'));
   if (/\b(age|gpg|openssl enc|restic|borg)\s+-?-?\w/.test(script)) return { list, restore: '' };

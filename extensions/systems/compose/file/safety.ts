@@ -23,6 +23,15 @@ const harmlessCapabilities = new Set(
   SETGID SETPCAP SETUID SYS_CHROOT SYS_NICE SYS_PTRACE SYS_RESOURCE`.split(/\s+/),
 );
 
+/**
+ * A capability as the copy has it. Hardened files grant DAC_READ_SEARCH to read any file, but it also opens files of
+ * the host by their handles. DAC_OVERRIDE, which Docker grants by default, does only the former.
+ */
+export function confinedCapability(given: string): string {
+  const name = given.toUpperCase().replace(/^CAP_/, '');
+  return name === 'DAC_READ_SEARCH' ? 'DAC_OVERRIDE' : name;
+}
+
 /** Gives why a setting is refused, if it is. */
 type Rule = (value: unknown, service: Service) => string | undefined;
 
@@ -54,7 +63,7 @@ const rules: Readonly<Record<string, Rule>> = {
   post_start: privilegedHooks,
   pre_stop: privilegedHooks,
   cap_add(_, { cap_add = [] }) {
-    const unsafe = cap_add.filter((name) => !harmlessCapabilities.has(name.toUpperCase().replace(/^CAP_/, '')));
+    const unsafe = cap_add.filter((name) => !harmlessCapabilities.has(confinedCapability(name)));
     return unsafe.length > 0 ? `grants ${unsafe.join(', ')}, which reaches the host` : undefined;
   },
   security_opt: (_, { security_opt = [] }) =>
@@ -75,17 +84,23 @@ function reasonAgainst(key: string, service: Service): string | undefined {
 }
 
 /** A refusal of one setting of a service. */
-export function refusal(service: string, key: string, reason: string): Flaw {
+export function refusal(service: string, key: string, reason: string, nodes: readonly string[]): Flaw {
+  const otherwise = nodes.includes(service)
+    ? `as a further file does with \`${key}: !override\` or \`${key}: !reset null\``
+    : `or list ${service} under skip in x-tabletproof`;
   return {
     pointer: `/services/${service}`,
     key,
     found: `${service}: ${key} ${reason}`,
-    expected: `a service without it. Remove it for the test, or list ${service} under skip in x-tabletproof`,
+    expected: `a service without it. Remove it for the test, ${otherwise}`,
   };
 }
 
 /** All that is unsafe in the services and their secrets. `copy/storage.ts` judges what they mount. */
-export function unsafeSettings({ services, configs, secrets }: Project): readonly Flaw[] {
+export function unsafeSettings(
+  { services, configs, secrets }: Project,
+  nodes: readonly string[] = [],
+): readonly Flaw[] {
   return Object.entries(services).flatMap(([name, service]) => {
     const isExternal = (kind: 'configs' | 'secrets') =>
       service[kind]?.some(({ source }) => 'external' in ({ configs, secrets }[kind]?.[source] ?? {}));
@@ -93,9 +108,9 @@ export function unsafeSettings({ services, configs, secrets }: Project): readonl
     return [
       ...Object.keys(service).flatMap((key) => {
         const reason = reasonAgainst(key, service);
-        return reason === undefined ? [] : refusal(name, key, reason);
+        return reason === undefined ? [] : refusal(name, key, reason, nodes);
       }),
-      ...external.map((key) => refusal(name, key, 'names an external one, which only a swarm has')),
+      ...external.map((key) => refusal(name, key, 'names an external one, which only a swarm has', nodes)),
     ];
   });
 }

@@ -2,8 +2,9 @@
 
 import type { Protocol } from '../../clients/protocol.ts';
 import { protocols } from '../../clients/protocols.ts';
+import { namesHost } from './destinations.ts';
 import { PROXY } from './proxy.ts';
-import type { View } from './view.ts';
+import { imageName, type View } from './view.ts';
 
 /** Matches the labels of services that only act on a store. */
 export const HELPER =
@@ -34,14 +35,48 @@ function startsServer(view: View, starts: RegExp | undefined): boolean | undefin
   return scripts.length === 0 && isUnread ? undefined : false;
 }
 
-/** An image of any name is that of a server if the service mounts a writable folder where only that server keeps data. */
-function protocolByFolder({ service }: View): Protocol | undefined {
-  const folders = (service.volumes ?? []).flatMap(({ target, read_only }) =>
-    read_only ? [] : target.replace(/\/$/, ''),
+/** Whether the settings of one service name another as a host. */
+export function names(one: View, other: View): boolean {
+  const hosts = Object.entries(one.variables).flatMap(([name, value]) =>
+    /PASS|USER|(_DB|DATABASE|_NAME)$/.test(name) ? [] : (value ?? []),
   );
-  return protocols.find(
-    ({ recognition, isSharded }) => !isSharded && folders.some((folder) => recognition.dataFolders?.test(folder)),
+  return [one.command, ...hosts].some((text) => namesHost(text, other));
+}
+
+/** Whether one service waits for another, or names it. */
+export const uses = (one: View, other: View): boolean =>
+  other.name in (one.service.depends_on ?? {}) ||
+  one.service.links?.some((link) => link.split(':')[0] === other.name) ||
+  names(one, other);
+
+/** The writable mounts of a service at the folders where only this protocol's servers keep data. */
+function dataMounts({ service }: View, { recognition }: Protocol) {
+  return (service.volumes ?? []).filter(
+    ({ target, read_only }) => !read_only && recognition.dataFolders?.test(target.replace(/\/$/, '')),
   );
+}
+
+/**
+ * Whether a service has the name of a protocol's servers, as those and their tools do. An application whose image only
+ * ends with that name, such as `monitor-mysql`, has no data folder, and uses a server of another image.
+ */
+export function isNamedAfter(view: View, protocol: Protocol): boolean {
+  const { servers, starts } = protocol.recognition;
+  if (!view.isLabelled(servers)) return false;
+  const isSuffix = imageName(view.image).search(servers) > 0;
+  const keepsData = dataMounts(view, protocol).length > 0 || followsBySettings(view) || startsServer(view, starts);
+  const isServerOfIt = (other: View) =>
+    other.image !== view.image && imageName(other.image).search(servers) === 0 && uses(view, other);
+  return !isSuffix || keepsData === true || !view.others.some(isServerOfIt);
+}
+
+/** An image of any name is that of a server if it mounts such a folder, unless that is the folder of a known server. */
+function protocolByFolder(view: View): Protocol | undefined {
+  return protocols.find((protocol) => {
+    const known = view.others.filter((other) => protocol.recognition.servers.test(imageName(other.image)));
+    const taken = known.flatMap((other) => dataMounts(other, protocol)).flatMap(({ source }) => source ?? []);
+    return !protocol.isSharded && dataMounts(view, protocol).some(({ source = '' }) => !taken.includes(source));
+  });
 }
 
 /** The client of a service that runs a server of a known store. */
@@ -50,7 +85,10 @@ export function protocolOf(view: View): Protocol | undefined {
   if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
   const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
   const [protocol = protocolByFolder(view)] = labels.flatMap((label) =>
-    protocols.filter(({ recognition }) => recognition.servers.test(label) && recognition.isOwn?.(view) !== false),
+    protocols.filter(
+      (each) =>
+        each.recognition.servers.test(label) && isNamedAfter(view, each) && each.recognition.isOwn?.(view) !== false,
+    ),
   );
   if (protocol === undefined) return undefined;
   const { recognition } = protocol;

@@ -48,6 +48,19 @@ test.each<[string, Services, object]>([
     { nodes: ['db', 'db-replica'], leader: 'db' },
   ],
   ['an image of any name', { web, db: { ...db, image: 'pgvecto-rs' } }, { client: 'postgres', nodes: ['db'] }],
+  [
+    'an application whose image ends with the name of its database, and a container that only holds the volume',
+    { web: { ...web, image: 'example/shop-postgres' }, db, 'db-data': { ...db, image: 'busybox' } },
+    { nodes: ['db'], skip: ['web', 'db-data'] },
+  ],
+  [
+    'a replica whose image ends with the name of its server',
+    {
+      db,
+      'db-2': { image: 'example/tuned-postgres', volumes: [volume('two', '/var/lib/postgresql')], ...using('db') },
+    },
+    { nodes: ['db', 'db-2'] },
+  ],
   ['peers without volumes', { peer1: { image: 'ledger' }, peer2: { image: 'ledger' } }, { nodes: ['peer1', 'peer2'] }],
   [
     'more voters than nodes',
@@ -143,4 +156,22 @@ test('the kit is told to write to the database that the backup saves', () => {
     URI: 'mongodb://db/shop?w=1',
   });
   expect(blockFor({ db: { image: 'mongo' }, backup }).database).toBe('shop');
+});
+
+test('the backups are sought where the script writes, whatever another volume is called', () => {
+  const backup = {
+    image: 'postgres',
+    command: ['sh', '-c', 'while true; do pg_dump -h db | gzip >"$TARGET/$(date +%s).sql.gz"; sleep 1d; done'],
+    environment: { TARGET: '/srv/out' },
+    volumes: [volume('backup-unused', '/var/lib/postgresql/data'), volume('out', '/srv/out')],
+  };
+  expect(blockFor({ db, backup }).backup.list).toMatch(/^find \/srv\/out /);
+});
+
+test('a script that can compress in two ways has both listed, and mongorestore gets a plain path', () => {
+  const script =
+    'mongodump --out=$D\n[ $COMP = bzip2 ] && END=.tar.bz2 || END=.tgz\ntar -caf /backups/$(date +%F)$END $D';
+  const { list, restore } = blockFor({ db: { image: 'mongo' }, backup: withScript('mongo', script, {}) }).backup;
+  expect(list).toContain("\\( -name '*.tar.bz2' -o -name '*.tgz' \\)");
+  expect(restore).toMatch(/mongorestore --host db "\$\$\(dirname "\$\$\(dirname /);
 });

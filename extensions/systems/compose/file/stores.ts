@@ -10,7 +10,7 @@ import { containersOf } from './block.ts';
 import { namesHost } from './destinations.ts';
 import type { Project } from './project.ts';
 import { PROXY } from './proxy.ts';
-import { DASHBOARD, followsBySettings, HELPER, protocolOf } from './servers.ts';
+import { DASHBOARD, followsBySettings, HELPER, isNamedAfter, names, protocolOf, uses } from './servers.ts';
 import { imageName, type View } from './view.ts';
 
 /** A store, as far as a compose file shows it. */
@@ -35,27 +35,12 @@ const SIDELINE = /keycloak|auth|test|analytics|cache|session|queue|log|metric|te
 
 /** Whether a service is neither a store nor a tool around one. */
 export function isApplication(view: View): boolean {
-  const isOfStore = protocols.some(
-    ({ recognition }) => view.isLabelled(recognition.servers) || recognition.isVoter?.(view),
-  );
+  const isOfStore = protocols.some((protocol) => isNamedAfter(view, protocol) || protocol.recognition.isVoter?.(view));
   const isOther = [OTHER_DATABASE, OTHER_STORE].some((pattern) => pattern.test(imageName(view.image)));
   return (
     !isOfStore && !isOther && !protocolOf(view) && ![HELPER, DASHBOARD, PROXY].some((each) => view.isLabelled(each))
   );
 }
-
-/** Whether the settings of one service name another as a host. */
-function names(one: View, other: View): boolean {
-  const hosts = Object.entries(one.variables).flatMap(([name, value]) =>
-    /PASS|USER|(_DB|DATABASE|_NAME)$/.test(name) ? [] : (value ?? []),
-  );
-  return [one.command, ...hosts].some((text) => namesHost(text, other));
-}
-
-const uses = (one: View, other: View): boolean =>
-  other.name in (one.service.depends_on ?? {}) ||
-  one.service.links?.some((link) => link.split(':')[0] === other.name) ||
-  names(one, other);
 
 /** A name without its role and its number, such as `db` for `db-replica-2`. */
 const stemOf = ({ name }: View): string =>
@@ -156,8 +141,7 @@ function rankOf(project: Project, all: readonly View[], { protocol, nodes }: See
 /** The stores among these services, the most important first. Without any, a service with a volume stands for one. */
 export function storesIn(project: Project, all: readonly View[]): readonly SeenStore[] {
   const known = protocols.flatMap((protocol) => knownStores(protocol, all));
-  const isKnown = (view: View) =>
-    protocols.some(({ recognition }) => view.isLabelled(recognition.servers)) || protocolOf(view);
+  const isKnown = (view: View) => protocols.some((protocol) => isNamedAfter(view, protocol)) || protocolOf(view);
   const unknown = all.filter((view) => !isKnown(view) && ![HELPER, DASHBOARD].some((each) => view.isLabelled(each)));
   // Copies of an application use a database, whereas the members of a store at most keep their settings in one.
   const usesDatabase = (view: View): boolean =>

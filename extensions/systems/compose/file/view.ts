@@ -21,6 +21,11 @@ export class View implements ServiceView {
     readonly service: Service,
   ) {}
 
+  /** The other services of its file. */
+  get others(): readonly View[] {
+    return Object.keys(this.project.services).flatMap((name) => (name === this.name ? [] : viewOf(this.project, name)));
+  }
+
   get image(): string {
     return this.service.image ?? this.#base;
   }
