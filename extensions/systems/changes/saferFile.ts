@@ -12,6 +12,9 @@ import { writtenVariable } from '../compose/file/written.ts';
 import { escaped, hasPassword, withOptions } from './launch.ts';
 import type { Site } from './site.ts';
 
+/** The services as the files write them, and as Compose has resolved them. */
+type Services = Pick<Site, 'cluster' | 'starts'>;
+
 type Keys = Readonly<Record<string, unknown>>;
 
 /** A remedy, or a change of the compose file itself. */
@@ -23,7 +26,7 @@ export interface Proposal extends Remedy {
 }
 
 /** The service of a node. A service with replicas has several nodes. */
-export function serviceOf({ cluster: { files } }: Site, node: string): string {
+export function serviceOf({ cluster: { files } }: Services, node: string): string {
   const { project } = files;
   return Object.keys(project.services).find((name) => containersOf(project, name).includes(node)) ?? node;
 }
@@ -46,7 +49,7 @@ function joined(one: Keys, other: Keys): Keys {
  * A merged file replaces a variable as a whole, so it repeats the user's own text before these further words. Undefined
  * if the files do not have that text, or if it has a password.
  */
-function keysForAppending(site: Site, node: string, variable: string, words: string): Keys | undefined {
+function keysForAppending(site: Services, node: string, variable: string, words: string): Keys | undefined {
   const { project, files } = site.cluster;
   const value = viewOf(project, node).variables[variable];
   const written = value === undefined ? '' : writtenVariable(files, serviceOf(site, node), variable);
@@ -55,7 +58,7 @@ function keysForAppending(site: Site, node: string, variable: string, words: str
 }
 
 /** Undefined if no merged file can give the server of this node an option. */
-function keysForOptions(site: Site, node: string, options: Keys): Keys | undefined {
+function keysForOptions(site: Services, node: string, options: Keys): Keys | undefined {
   const { protocol, project } = site.cluster;
   const start = site.starts.get(node);
   if (protocol.tuning === undefined || start === undefined) return undefined;
@@ -72,7 +75,7 @@ function keysForOptions(site: Site, node: string, options: Keys): Keys | undefin
 /** The name under `configs` of a file that a proposal adds. */
 const configName = (path: string): string => basename(path).replaceAll('.', '-');
 
-function keysOfNode(site: Site, node: string, proposals: readonly Proposal[]): Keys | undefined {
+function keysOfNode(site: Services, node: string, proposals: readonly Proposal[]): Keys | undefined {
   const merged = (pick: (proposal: Proposal) => Keys | undefined): Keys =>
     proposals.reduce((all: Keys, each) => joined(all, pick(each) ?? {}), {});
   const options = merged((each) => each.options?.get(node));
@@ -90,18 +93,18 @@ function keysOfNode(site: Site, node: string, proposals: readonly Proposal[]): K
 }
 
 /** The nodes on which no merged file can make this change. */
-export function nodesOutOfReach(site: Site, proposal: Proposal): readonly string[] {
+export function nodesOutOfReach(site: Services, proposal: Proposal): readonly string[] {
   return nodesOf(proposal).filter((node) => keysOfNode(site, node, [proposal]) === undefined);
 }
 
 /** Whether a merged file can make this change, or at least let the kit's client act as the changed application would. */
-export function isMergeable(site: Site, proposal: Proposal): boolean {
+export function isMergeable(site: Services, proposal: Proposal): boolean {
   if (nodesOf(proposal).length === 0) return proposal.block !== undefined;
   return nodesOutOfReach(site, proposal).length === 0;
 }
 
 /** @param comment the lines at its top. */
-export function saferFile(site: Site, proposals: readonly Proposal[], comment: readonly string[] = []): string {
+export function saferFile(site: Services, proposals: readonly Proposal[], comment: readonly string[] = []): string {
   const nodes = [...new Set(proposals.flatMap(nodesOf))];
   const services = nodes.map((node) => [serviceOf(site, node), keysOfNode(site, node, proposals)] as const);
   const volumes = proposals.flatMap((each) => each.volumes ?? []).map((name) => [name, {}]);
