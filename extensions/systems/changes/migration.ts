@@ -89,7 +89,7 @@ export function stepsOf(site: Site, { proposals, copied, before }: Migration): r
 export function undoingStepsOf(site: Site, { volumes, beforeUndoing }: Migration): readonly ChangeStep[] {
   const edit =
     volumes.length === 0
-      ? { text: 'Remove the new lines from your compose file.', lines: '' }
+      ? { text: 'Restore the old lines of your compose file.', lines: '' }
       : {
           text: 'Of the new lines, keep only these, since the volumes hold the data.',
           lines: saferFile(site, volumes),

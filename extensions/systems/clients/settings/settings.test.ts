@@ -9,7 +9,7 @@ import type { Settings, Tuning } from './tuning.ts';
 /** The remedies for two nodes, of which the first leads. */
 function remediesOf(tuning: Tuning, service: Service, settings: Settings = {}) {
   const project = { name: 'test', services: { a: service, b: service } };
-  const nodes = ['a', 'b'].map((name) => ({ view: viewOf(project, name), settings }));
+  const nodes = ['a', 'b'].map((name) => ({ view: viewOf(project, name), settings: { ...settings } }));
   const deployment = { nodes, writers: nodes.slice(0, 1), hasFailover: false, quorum: 1, block: {}, login: [] };
   return tuning.remedies(deployment).flatMap((each) => each || []);
 }
