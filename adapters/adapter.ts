@@ -21,6 +21,7 @@ export * from './contract/errors.ts';
 export * from './contract/guards.ts';
 export * from './contract/handover.ts';
 export * from './contract/inspection.ts';
+export * from './contract/interleaving.ts';
 export * from './contract/inventory.ts';
 export * from './contract/laws.ts';
 export * from './contract/observation.ts';
@@ -161,6 +162,8 @@ interface Described {
   readonly diskFaults?: readonly DiskFault[];
   /** It obeys `isSkewed` of `createTable`, so that some of its scenarios get tablets of unequal sizes. */
   readonly takesSkew?: boolean;
+  /** The kit runs its timers, so it follows the `timing` of commands: they can overlap. */
+  readonly followsTiming?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;
 }

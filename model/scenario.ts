@@ -311,6 +311,24 @@ export type Command =
   | Pause
   | SnapshotCommand;
 
+/** When a command begins or a wait ends, on a system whose timers the kit runs. Any other target ignores all of it. */
+export interface Timing {
+  /**
+   * The command begins although earlier ones may still wait: with 0 in the same tick as the command before it, with 1 as soon as that
+   * one waits, and with each further number after one more timer has fired. It never begins later than it would without this.
+   */
+  readonly overlap?: number;
+  /** From here on, this seed draws the order of timers that are due together. Without one they fire in the order in which they were set. */
+  readonly shuffle?: number;
+  /** A wait ends early, when the system's own timers have changed what it shows for the nth time, from 1. */
+  readonly change?: number;
+  /** It ends so long after that change, or before it if the number is negative. */
+  readonly offsetMs?: number;
+}
+
+/** A command as a scenario holds it. */
+export type TimedCommand = Command & { readonly timing?: Timing };
+
 export type CommandKind = Command['do'];
 
 /** What a query found in one tablet: the identities of the loads whose rows it returned, in no particular order. */
@@ -341,7 +359,7 @@ export interface Scenario {
   readonly profile: string;
   readonly suite: string;
   readonly topology: Topology;
-  readonly commands: readonly Command[];
+  readonly commands: readonly TimedCommand[];
   /** For the i-th command the decisions it takes, in order; missing ones are 0. */
   readonly choices: readonly (readonly number[])[];
 }

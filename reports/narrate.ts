@@ -1,11 +1,12 @@
 import { definitionOf } from '../model/commands/definitions.ts';
+import { withTimingWords } from '../model/commands/timing.ts';
 import { tabletText } from '../model/commands/words.ts';
 import type { Command, Outcome } from '../model/scenario.ts';
 import { counted } from './text.ts';
 
 /** A command in words, for example `crash backend b2` or `write l3 to t1 (p1)`. The words may hold untrusted text. */
 export function narrate(command: Command): string {
-  return definitionOf(command.do).words(command);
+  return withTimingWords(command, definitionOf(command.do).words(command));
 }
 
 /** How a command ended, in words. The words may hold untrusted text. */

@@ -32,3 +32,6 @@ export class UnreliableError extends TargetError {
     super('nonsense', message);
   }
 }
+
+/** The simulated clock knows that a call can never return, since nothing is left that could wake it. */
+export class NoAnswer extends Error {}

@@ -2,6 +2,7 @@ import type { Medium } from '../../model/scenario.ts';
 import type { Vector } from '../../model/util/vector.ts';
 import type { HintRow, LoadRow, ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import type { SharedDataView } from '../../model/views/sharedData.ts';
+import type { Interleaving } from './interleaving.ts';
 
 /** A storage path as SHOW PROC '/backends/<id>' shows it. */
 export interface DiskView {
@@ -113,6 +114,10 @@ export interface Observation {
   readonly isStale?: true;
   /** It ends a part of a wait that goes on. */
   readonly isInterim?: true;
+  /** The next command began before all had answered. This is what was seen before the first of them. */
+  readonly isOverlapped?: true;
+  /** After the last of commands that overlapped, or after one during which the system's own timers changed something. */
+  readonly interleaving?: Interleaving<Observation>;
   /** What is seen of a shared-data cluster; everything above but the time is empty then. */
   readonly sharedData?: SharedDataView;
 }

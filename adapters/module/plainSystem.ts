@@ -6,6 +6,7 @@ import {
   type AsyncSession,
   type Capability,
   type LawCall,
+  type Observation,
   TargetError,
   type TargetFault,
 } from '../adapter.ts';
@@ -39,6 +40,11 @@ export interface PlainSystem<Shown extends WireShown = PlainObservation, Answer 
   readonly config?: DeclaredConfig;
   /** It obeys `isSkewed` of `createTable`. */
   readonly takesSkew?: boolean;
+  /**
+   * The kit simulates the clock, the timers and `Math.random` of the system's code. It then carries out `advance` itself, sets `nowMs`,
+   * and lets commands overlap.
+   */
+  readonly fakeTimers?: boolean;
   open(topology: Topology): PlainCluster<Shown> | Promise<PlainCluster<Shown>>;
   /** Answers a pure decision; needed for the capability `laws`. */
   law?(call: LawCall): Answer | Promise<Answer>;
@@ -60,38 +66,69 @@ export function plainAdapter(system: PlainSystem<PlainShown>, profile: Profile):
 export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Profile): AsyncAdapter {
   const checks = createChecks();
   const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
+  const isSimulated = system.fakeTimers === true;
   return withSleep<AsyncAdapter>({
     mode: 'async',
     target: system.name,
     profile: profile.name,
-    capabilities: capabilitiesOf(system.capabilities),
+    capabilities: capabilitiesOf(
+      isSimulated ? [...system.capabilities, 'advance', 'virtualTime'] : system.capabilities,
+    ),
+    ...(isSimulated && { followsTiming: true }),
     ...(system.takesSkew === true && { takesSkew: true }),
     ...(system.config && { inForce: declared({ giveUp }, profile, system.config, system.name) }),
-    open: async (topology) => sessionOf(await system.open(topology), checks),
+    open: async (topology, commands) =>
+      isSimulated
+        ? simulatedSession(system, checks, topology, commands)
+        : sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,
   });
 }
 
 function sessionOf(cluster: PlainCluster<WireShown>, checks: Checks): AsyncSession {
-  const observer = new Observer();
+  const take = observerOf(checks);
   return {
-    apply: async (command, choices) => {
-      const outcome = await cluster.apply(command, choices);
-      const checked = checks.applied({ id: 1, outcome });
-      if ('value' in checked) return copyOf(checked.value.outcome);
-      throw misfit(`apply ${command.do}`, checked.flaw);
-    },
-    observe: async () => {
-      const checked = checks.observed({ id: 1, observation: await cluster.observe() });
-      if ('flaw' in checked) throw misfit('observe', checked.flaw);
-      const shown = checked.value.observation;
-      // Of tablets the observer makes rows of its own.
-      const taken = observer.take('sharedData' in shown ? copyOf(shown) : shown);
-      if ('observation' in taken) return taken.observation;
-      throw new TargetError('nonsense', `what observe shows cannot be: ${taken.nonsense}`);
-    },
+    apply: async (command, choices) => outcomeOf(checks, command, await cluster.apply(command, choices)),
+    observe: async () => take(await cluster.observe()),
     close: async () => cluster.close?.(),
+  };
+}
+
+/** The fake timers are loaded only for those who ask for them. */
+async function simulatedSession(
+  system: PlainSystem<WireShown, unknown>,
+  checks: Checks,
+  ...opening: [topology: Topology, commands: readonly Command[] | undefined]
+): Promise<AsyncSession> {
+  const { openSimulated } = await import('./simulated/session.ts');
+  return openSimulated(
+    {
+      open: (topology) => system.open(topology),
+      outcomeOf: (command, answer) => outcomeOf(checks, command, answer),
+      observer: () => observerOf(checks),
+    },
+    ...opening,
+  );
+}
+
+function outcomeOf(checks: Checks, command: Command, outcome: Outcome): Outcome {
+  const checked = checks.applied({ id: 1, outcome });
+  if ('value' in checked) return copyOf(checked.value.outcome);
+  throw misfit(`apply ${command.do}`, checked.flaw);
+}
+
+/** Makes the observations of one scenario, each since the one before. */
+function observerOf(checks: Checks): (observation: WireShown) => Observation {
+  const observer = new Observer();
+  return (observation) => {
+    const checked = checks.observed({ id: 1, observation });
+    if ('flaw' in checked) throw misfit('observe', checked.flaw);
+    const shown = checked.value.observation;
+    // Of tablets the observer makes rows of its own.
+    const taken = observer.take('sharedData' in shown ? copyOf(shown) : shown);
+    if ('observation' in taken) return taken.observation;
+    throw new TargetError('nonsense', `what observe shows cannot be: ${taken.nonsense}`);
   };
 }
 

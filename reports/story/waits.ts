@@ -25,5 +25,5 @@ export function withJoinedWaits(commands: readonly Command[], cut?: number): rea
 }
 
 function isTimed(command: Command): command is Advance & { readonly until?: never } {
-  return command.do === 'advance' && command.until === undefined;
+  return command.do === 'advance' && command.until === undefined && !('timing' in command);
 }

@@ -2,6 +2,7 @@ import {
   type BackendView,
   checks,
   type DiskView,
+  type Happening,
   type Incident,
   lawNames,
   type PartitionView,
@@ -174,6 +175,13 @@ const sighting = either(
   open<Sighting & Saw<'cloneOrder'>>({ saw: exactly('cloneOrder'), ...versioned, sourceId: words }),
   open<Saw<'cloned' | 'dropped'>>({ ...sighted, saw: oneOf(['cloned', 'dropped']) }),
 );
+export const happening = open<Happening>({
+  atMs: number,
+  is: oneOf(['begins', 'waits', 'answers', 'changes']),
+  call: optional('Which of the commands, from 0.', index),
+  delayMs: optional(number),
+  place: optional(words),
+});
 const seen = open<Omit<Format.Seen, 'inHand'>>({
   touched: listOf(index),
   nowMs: optional(number),
@@ -191,6 +199,14 @@ const seen = open<Omit<Format.Seen, 'inHand'>>({
   witnessed: optional(listOf(sighting)),
   sharedData: optional(sharedData),
   isStale: optional('The views could not be read, since a thread was held with its locks.', exactly(true)),
+  isOverlapped: optional('The next command began before all had answered.', exactly(true)),
+  interleaving: optional(
+    'How commands went that overlapped, or one beside which the system did work of its own.',
+    open<NonNullable<Format.Seen['interleaving']>>({
+      happenings: listOf(happening),
+      looks: listOf(ref<Format.Seen>('#/$defs/seen/properties/seen')),
+    }),
+  ),
   interim: optional(
     'What was seen within a wait, each since the one before. The members beside this list are then since the last of them.',
     listOf(ref<Format.Seen>('#/$defs/seen/properties/seen')),

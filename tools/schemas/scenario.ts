@@ -1,6 +1,7 @@
 import { definitionOf } from '../../model/commands/definitions.ts';
 import { allKinds } from '../../model/commands/kinds.ts';
 import { host, location, medium, name } from '../../model/commands/members.ts';
+import { timingSchema } from '../../model/commands/timing.ts';
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
 import {
@@ -48,7 +49,7 @@ const topology = definition<Topology>('topology', 'The cluster in which a scenar
 
 const commands = allKinds.map((kind) => {
   const { description, members } = definitionOf(kind);
-  return [kind, [description, members]] as const;
+  return [kind, [description, { ...members, timing: optional(timingSchema) }]] as const;
 });
 
 const command = named<Command>(

@@ -12,18 +12,25 @@ import type { SharedDataView, SnapshotFolderView } from '../../../model/views/sh
  * @param before undefined for the first one
  */
 export function seenSince(before: Observation | undefined, now: Observation): Seen {
+  if (now.interleaving !== undefined) {
+    const { happenings, looks } = now.interleaving;
+    const interleaving = { happenings, looks: looks.map((look) => changesSince(before, look)) };
+    return { ...changesSince(before, now), interleaving };
+  }
   const interim = (now.parts ?? []).map((part, nth, parts) => changesSince(parts[nth - 1] ?? before, part));
   const last = interim.pop();
   return last === undefined ? changesSince(before, now) : { ...last, interim };
 }
 
 function changesSince(before: Observation | undefined, now: Observation): Seen {
-  const { tablets, indices, touched, ended, sharedData, backends, tables, parts, isInterim, ...views } = now;
+  const { tablets, indices, touched, ended, sharedData, backends, tables, parts, isInterim, ...rest } = now;
+  const { isOverlapped, interleaving, ...views } = rest;
   const changed = touched.filter((index) => before === undefined || at(before.tablets, index) !== at(tablets, index));
   const shared = sharedData === undefined ? undefined : sharedSince(before?.sharedData, sharedData);
   return {
     ...changedFields(before, views),
     touched,
+    ...(isOverlapped && { isOverlapped }),
     ...(before?.backends === backends ? {} : { backends: changedIn(before?.backends, backends) }),
     ...(before?.tables === tables ? {} : { tables: changedIn(before?.tables, tables) }),
     ...(changed.length === 0 ? {} : { tablets: changed.map((index) => [index, at(tablets, index) ?? null] as const) }),
@@ -76,15 +83,16 @@ export function emptyObservation(): Observation {
 export function observationsOf(recorded: readonly Seen[]): Observation[] {
   const indices = new Map<string, number>();
   let last: Observation = { ...noTablets, nowMs: 0, indices };
-  return recorded.map(({ interim = [], ...seen }) => {
+  return recorded.map(({ interim = [], interleaving, ...seen }) => {
+    const looks = interleaving?.looks.map((look) => after(last, look, indices)) ?? [];
     const parts: Observation[] = [];
     for (const part of interim) parts.push({ ...after(parts.at(-1) ?? last, part, indices), isInterim: true });
     last = wholeOf(last, parts, after(parts.at(-1) ?? last, seen, indices));
-    return last;
+    return interleaving === undefined ? last : { ...last, interleaving: { ...interleaving, looks } };
   });
 }
 
-function after(before: Observation, seen: Seen, indices: Map<string, number>): Observation {
+function after(before: Observation, seen: Omit<Seen, 'interleaving'>, indices: Map<string, number>): Observation {
   const { tablets: changed = [], ended = [], sharedData, backends, tables, ...views } = seen;
   let { tablets } = before;
   for (const [index, tablet] of changed) {
@@ -92,7 +100,7 @@ function after(before: Observation, seen: Seen, indices: Map<string, number>): O
     tablets = set(tablets, index, tablet ?? undefined);
     if (tablet !== null) indices.set(tablet.tabletId, index);
   }
-  const { sharedData: sharedBefore, parts, isInterim, ...others } = before;
+  const { sharedData: sharedBefore, parts, isInterim, isOverlapped, ...others } = before;
   const shared = sharedData === undefined ? sharedBefore : sharedAfter(sharedBefore ?? unseenSharedData, sharedData);
   return {
     ...others,

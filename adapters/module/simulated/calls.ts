@@ -1,0 +1,162 @@
+/** Begins commands while others still wait, and notes what happens until all have answered. */
+import { timed, timingOf } from '../../../model/commands/timing.ts';
+import type { Command, Outcome, TimedCommand } from '../../../model/scenario.ts';
+import type { Happening } from '../../adapter.ts';
+import type { SimulatedClock, Timer } from './clock.ts';
+import { placeOf } from './places.ts';
+
+/** What the commands are sent to. */
+export interface Stage {
+  readonly clock: SimulatedClock;
+  /** Begins the nth of the commands. */
+  apply(command: Command, nth: number): Outcome | Promise<Outcome>;
+  /** A copy of an answer, whose form is checked. */
+  checked(command: Command, answer: Outcome): Outcome;
+  /** Whether the system shows something else than when this was last asked. */
+  hasChanged(): Promise<boolean>;
+}
+
+export interface Played {
+  /** Of the commands that were begun. The others have found nothing left to overlap with. */
+  readonly outcomes: readonly Outcome[];
+  readonly happenings: readonly Happening[];
+}
+
+/** Plays the first of the commands, and each further one that finds an earlier one still waiting when its turn comes. */
+export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<Played> {
+  const { clock } = stage;
+  const calls = new Calls(stage, commands);
+  clock.keepsPlaces = commands.length > 1;
+  clock.onSet = (timer) => calls.noteTimer(timer);
+  try {
+    await calls.beginDue();
+    const prepare = (timer: Timer): Promise<void> => calls.prepareFor(timer);
+    for await (const timer of clock.whileWaiting(() => calls.areWaiting(), prepare)) {
+      await calls.endTurn(timer);
+      await calls.beginDue();
+    }
+    return calls.result();
+  } finally {
+    clock.keepsPlaces = false;
+    clock.onSet = undefined;
+  }
+}
+
+class Calls {
+  readonly #stage: Stage;
+  readonly #commands: readonly TimedCommand[];
+  readonly #happenings: Happening[] = [];
+  readonly #outcomes: Outcome[] = [];
+  readonly #waiting = new Set<number>();
+  /** For the timers that the commands have set, directly or through other timers: which command that was. */
+  readonly #owners = new Map<Timer, number>();
+  /** The timers that were set in this turn, and whose owner is not known yet. */
+  #fresh: Timer[] = [];
+  #begun = 0;
+  /** How often the system has come to rest since the last command began. */
+  #turns = 0;
+  #thrown: { readonly error: unknown } | undefined;
+
+  constructor(stage: Stage, commands: readonly TimedCommand[]) {
+    this.#stage = stage;
+    this.#commands = commands;
+  }
+
+  areWaiting(): boolean {
+    return this.#waiting.size > 0 && this.#thrown === undefined;
+  }
+
+  noteTimer(timer: Timer): void {
+    this.#fresh.push(timer);
+  }
+
+  async beginDue(): Promise<void> {
+    while (this.#isNextDue()) {
+      const call = this.#begin();
+      if (this.#isNextDue()) this.#assignTimers(call);
+      else {
+        await this.#stage.clock.settle();
+        this.#assignTimers(call);
+        this.#turns += 1;
+      }
+    }
+  }
+
+  /** A look costs time, so a command that is alone gets one only around the timers that are not its own. */
+  async prepareFor(timer: Timer): Promise<void> {
+    if (this.#commands.length > 1 || !this.#owners.has(timer)) await this.#stage.hasChanged();
+  }
+
+  /** @param timer what has woken the system; undefined for real I/O. */
+  async endTurn(timer: Timer | undefined): Promise<void> {
+    const owner = timer === undefined ? [...this.#waiting][0] : this.#owners.get(timer);
+    this.#assignTimers(owner);
+    if (timer !== undefined) this.#owners.delete(timer);
+    this.#turns += 1;
+    if (owner === undefined && timer !== undefined && (await this.#stage.hasChanged())) this.#note({ is: 'changes' });
+  }
+
+  result(): Played {
+    if (this.#thrown !== undefined) throw this.#thrown.error;
+    return { outcomes: this.#outcomes, happenings: this.#happenings };
+  }
+
+  #isNextDue(): boolean {
+    const next = this.#commands[this.#begun];
+    if (next === undefined) return false;
+    return this.#begun === 0 || (this.areWaiting() && (timingOf(next).overlap ?? 0) <= this.#turns);
+  }
+
+  #begin(): number {
+    const call = this.#begun;
+    const command = this.#commands[call];
+    if (command === undefined) throw new RangeError('no command is left');
+    const { shuffle } = timingOf(command);
+    if (shuffle !== undefined) this.#stage.clock.shuffle(shuffle);
+    this.#begun += 1;
+    this.#turns = 0;
+    this.#waiting.add(call);
+    this.#note({ is: 'begins', call });
+    const answered = (outcome: Outcome): void => {
+      this.#outcomes[call] = this.#stage.checked(command, outcome);
+      this.#waiting.delete(call);
+      this.#note({ is: 'answers', call });
+    };
+    const answer = this.#stage.apply(timed(command, {}), call);
+    const failed = (error: unknown): void => {
+      this.#thrown ??= { error };
+    };
+    if (answer instanceof Object && 'then' in answer) Promise.resolve(answer).then(answered).catch(failed);
+    else answered(answer);
+    return call;
+  }
+
+  /** A command that answers may hand a lock to one that waits without a timer, which then sets the timers of that turn. */
+  #assignTimers(woken: number | undefined): void {
+    const timers = this.#fresh;
+    this.#fresh = [];
+    if (woken === undefined || timers.length === 0) return;
+    const withTimer = new Set(this.#owners.values());
+    const call = this.#waiting.has(woken) ? woken : ([...this.#waiting].find((each) => !withTimer.has(each)) ?? woken);
+    for (const timer of timers) {
+      this.#owners.set(timer, call);
+      if (this.#waiting.has(call) && timer.origin !== undefined) this.#noteWait(call, timer.delayMs, timer.origin);
+    }
+  }
+
+  #noteWait(call: number, delayMs: number, origin: Error): void {
+    this.#happenings.push({
+      atMs: this.#stage.clock.nowMs,
+      is: 'waits',
+      call,
+      delayMs,
+      get place() {
+        return placeOf(origin);
+      },
+    });
+  }
+
+  #note(happening: Pick<Happening, 'is' | 'call'>): void {
+    this.#happenings.push({ atMs: this.#stage.clock.nowMs, ...happening });
+  }
+}
