@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import { parseJson } from '../../adapters/documents/json.ts';
 import {
   addSummaries,
+  byCause,
   type CaseFailure,
   type CaseOptions,
   type CaseResult,
   type CaseTarget,
   emptyResult,
   findingKey,
+  type RunOptions,
   searchCases,
 } from '../../engine/search/index.ts';
 import { DataError, MissingInputError } from '../../fixtures/errors.ts';
@@ -51,7 +53,10 @@ export async function searchAfter<Case, Run, F extends CaseFailure>(
     runs: 0,
     shrinkExecutions: 0,
     timeLimitMs: timeLimitMs && timeLimitMs / 3,
-    onProgress: undefined,
+    // A failure that comes again is told at once. The counts of these runs are not those of the search.
+    onProgress: (soFar: CaseResult<Case, F>, phase: RunOptions['purpose']) => {
+      if (violationsIn(soFar).length > 0) onProgress?.(soFar, phase);
+    },
   };
   const again = stored.length === 0 ? emptyResult<Case, F>() : await searchCases(target, { ...options, ...replaying });
   const joined = (result: CaseResult<Case, F>): CaseResult<Case, F> => {
@@ -59,7 +64,7 @@ export async function searchAfter<Case, Run, F extends CaseFailure>(
     const own = result.findings.filter((each) => !added.map(keyOf).includes(keyOf(each)));
     const sum: CaseResult<Case, F> = {
       ...result,
-      findings: [...own, ...added],
+      findings: [...byCause([...own, ...added])],
       interrupted: again.interrupted ?? result.interrupted,
       ...(again.bailed && { bailed: true }),
     };

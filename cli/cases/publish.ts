@@ -1,6 +1,7 @@
 /** What the user sees of a search on a target with its own kind of case, while it runs and when it has ended. */
 import { join } from 'node:path';
 import { type CasePlace, type CaseResult, findingKey, type RunOptions } from '../../engine/search/index.ts';
+import { countOf } from '../../model/util/lists.ts';
 import type { HistoryPlaces } from '../../reports/cases/histories.ts';
 import { incidentTables } from '../../reports/cases/incidents.ts';
 import type { CaseKind } from '../../reports/cases/kind.ts';
@@ -43,10 +44,11 @@ export function followSearch(
   );
   let saved: readonly unknown[] | undefined;
   let scenario: string | undefined;
+  let violations = 0;
   return {
     begin: ({ number, total, name }: CasePlace): void => {
       scenario = `${number}${total < UNLIMITED_RUNS ? `/${total}` : ''}: ${name}`;
-      progress.show(`${scenario}, ${counted(named.size, 'finding')}`);
+      progress.show(`${scenario}, ${counted(violations, 'finding')}`);
     },
     /** The rest of a slow run takes many minutes more. */
     measured: (soFar: CaseResult): void => {
@@ -68,10 +70,14 @@ export function followSearch(
         if (status === 'untried') progress.say(`a case will run again, to decide whether this counts: ${key}`);
         if (status !== 'violation' || named.has(key)) continue;
         named.add(key);
-        progress.say(`found after ${progress.seconds} s: ${failure.kind} (${failure.property})`);
+        const what = `after ${progress.seconds} s: ${failure.kind} (${failure.property})`;
+        progress.say(
+          failure.isProvisional ? `seen ${what}; the scenario goes on to tell what has happened` : `found ${what}`,
+        );
       }
+      violations = countOf(soFar.findings, ({ status }) => status === 'violation');
       const steps = `${phaseWords[phase]}: ${counted(soFar.steps, kind.stepNoun ?? 'step')}`;
-      progress.show(`${(phase === 'search' && soFar.totals && scenario) || steps}, ${counted(named.size, 'finding')}`);
+      progress.show(`${(phase === 'search' && soFar.totals && scenario) || steps}, ${counted(violations, 'finding')}`);
     },
     end: save.cancel,
   };

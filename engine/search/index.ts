@@ -6,6 +6,7 @@ export { addCell, type GridCell } from './cases/grid.ts';
 export {
   addChecked,
   addSummaries,
+  byCause,
   type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
@@ -36,7 +37,16 @@ export type {
   RunOptions,
   StrayRun,
 } from './cases/target.ts';
-export { type CaseProperty, type CaseVerdict, caseVerdict, isAwaited, uncheckedIn } from './cases/verdict.ts';
+export {
+  type CaseProperty,
+  type CaseVerdict,
+  caseVerdict,
+  doubtOf,
+  isAwaited,
+  judgedProperties,
+  leavesDoubt,
+  uncheckedIn,
+} from './cases/verdict.ts';
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';
 export { isFirstShard, type Shard } from './jobs.ts';

@@ -79,6 +79,9 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
         known: failure.known,
         cause: failure.cause,
         mustRecur: failure.mustRecur,
+        isGrave: failure.isGrave,
+        overload: failure.overload,
+        harshness: failure.harshness,
       },
       scenario: { ...kind.describe(scenario, failure), size: opened.sizeOf(scenario), fixture },
     };
@@ -98,8 +101,11 @@ const entry = open<TimelineEntry>({
 });
 
 const finding = open<CaseFinding<DescribedCase>>({
-  failure: open<Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse'>>({
+  failure: open<Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse' | 'isProvisional'>>({
     mustRecur: optional(flag),
+    isGrave: optional(flag),
+    overload: optional(words),
+    harshness: optional(count),
     property: words,
     kind: words,
     message: words,

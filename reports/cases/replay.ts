@@ -2,9 +2,11 @@ import {
   type CaseFailure,
   type CaseOptions,
   type CaseTarget,
+  doubtOf,
   type Failure,
   type FindingStatus,
   interruption,
+  leavesDoubt,
   searchCases,
 } from '../../engine/search/index.ts';
 import type { StoredCase } from '../../fixtures/caseFixture.ts';
@@ -48,6 +50,7 @@ export async function replayCase<Case, Run, F extends CaseFailure>(
   const reason = [
     interrupted?.message,
     unchecked && `${unchecked.id} is not checked: ${unchecked.reason}`,
+    ...findings.filter(leavesDoubt).map(doubtOf),
     having('untried').length > 0 && 'a failure could not be run again',
     runs.every(({ obstacle }) => obstacle !== undefined) && runs[0]?.obstacle,
   ].find((each) => typeof each === 'string');
@@ -71,6 +74,7 @@ function forReplay<Case, Run, F extends CaseFailure>(
     get properties() {
       return target.properties;
     },
+    notSelected: target.notSelected ?? [],
     arbitrary,
     ...(batch && { batch }),
     attempts: target.replayAttempts?.(scenario) ?? attempts,

@@ -5,10 +5,13 @@ import {
   type CaseProperty,
   type CaseVerdict,
   caseVerdict,
+  doubtOf,
   type FindingStatus,
   failedFirst,
   findingStatuses,
   isAwaited,
+  judgedProperties,
+  leavesDoubt,
   NOT_BROUGHT_ABOUT,
   type Totals,
   uncheckedIn,
@@ -85,7 +88,8 @@ const notEnded = { fault: 'unable', message: 'the run has not ended' };
 
 /** Gives the verdict on a record, and puts its findings into words. */
 export function caseReport(kind: Wording, given: CaseRecord, { out, complete }: CaseSetting): CaseReport {
-  const record = { ...withUnchecked(given), result: { ...given.result, findings: byHarm(given.result.findings) } };
+  const judged = { ...given, properties: judgedProperties(given, given.result) };
+  const record = { ...withUnchecked(judged), result: { ...given.result, findings: byHarm(given.result.findings) } };
   const { result, baseline } = record;
   const { stepNoun = 'step' } = kind;
   const interrupted = result.interrupted ?? (complete ? undefined : notEnded);
@@ -149,11 +153,18 @@ function changesIn({ changes, result }: CaseRecord): Changes | undefined {
   return proposed.length + remarks.length === 0 ? undefined : { ...changes, proposed, remarks };
 }
 
-/** Lost writes come first, and a missed deadline last. Findings with a cause are in the order of their harm already. */
+/**
+ * Harm to data comes first, and the milder the fault that it takes, the earlier. A missed deadline comes last. Findings
+ * with a cause are otherwise in the order of their harm already.
+ */
 function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<DescribedCase>[] {
-  const rank = ({ scenario, failure }: CaseFinding<DescribedCase>): number =>
-    scenario.proof?.lost?.length || failure.cause ? 0 : failure.mustRecur ? 2 : 1;
-  return findings.toSorted((one, other) => rank(one) - rank(other));
+  const rank = ({ scenario, failure }: CaseFinding<DescribedCase>): number => {
+    if (failure.harshness !== undefined || scenario.proof?.lost?.length) return 0;
+    if (failure.cause) return 1;
+    return failure.mustRecur && !failure.isGrave ? 3 : 2;
+  };
+  const harshness = ({ failure }: CaseFinding): number => failure.harshness ?? 0;
+  return findings.toSorted((one, other) => rank(one) - rank(other) || harshness(one) - harshness(other));
 }
 
 /** A note about a fault says nothing of a run without that fault. */
@@ -180,6 +191,8 @@ function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord[
   const untried = findings.find(({ status }) => status === 'untried')?.failure;
   if (untried)
     return `${untried.property} failed, and was not run again to decide whether that counts: ${untried.message}`;
+  const doubted = findings.find(leavesDoubt);
+  if (doubted) return doubtOf(doubted);
   const blocks = ({ property }: CaseFinding['failure']) =>
     missed.some(({ obstacle }) => obstacle === failedFirst(property));
   const late = findings.find(({ status, failure }) => status === 'unconfirmed' && blocks(failure));
@@ -251,7 +264,7 @@ function reportedFindings(record: CaseRecord, out: string, noun: string): Report
       ...finding,
       folder,
       path,
-      heading: `${labels[status]}: ${failure.known ?? inOwnWords(record, harmOf(finding))} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
+      heading: `${leavesDoubt(finding) ? 'Not confirmed' : labels[status]}: ${failure.known ?? inOwnWords(record, harmOf(finding))} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
       about: originText(finding, noun),
       command: kitCommand(

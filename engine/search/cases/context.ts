@@ -1,6 +1,7 @@
 import type { Budget } from '../budget.ts';
 import type { Shard } from '../jobs.ts';
 import type { Measurements } from './measurements.ts';
+import type { Ongoing } from './ongoing.ts';
 import type { CaseResult } from './result.ts';
 import type { Purpose } from './summary.ts';
 import type { CaseFailure, CaseTarget } from './target.ts';
@@ -46,7 +47,7 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly onCase?: ((place: CasePlace) => void) | undefined;
   /** Called once the cases that measure something have all run. */
   readonly onMeasured?: ((soFar: CaseResult<Case, F>) => void) | undefined;
-  /** Called whenever the result has changed, so that a process that is killed has not lost it. */
+  /** Called whenever the result has changed, so that a process that is killed has not lost it. It has the violations of running cases. */
   readonly onProgress?: ((soFar: CaseResult<Case, F>, phase: Purpose) => void) | undefined;
 }
 
@@ -57,4 +58,5 @@ export interface CaseContext<Case, Run, F extends CaseFailure> {
   readonly budget: Budget;
   readonly result: CaseResult<Case, F>;
   readonly measurements: Measurements<Case>;
+  readonly ongoing: Ongoing<Case, F>;
 }

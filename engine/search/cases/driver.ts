@@ -29,7 +29,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     this.#oracle = oracle;
   }
 
-  async run({ cases, run, place, isMeasurement }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
+  async run({ cases, run, source, place, isMeasurement }: CaseTrial<Case>, endMs: EndMs): Promise<readonly Run[]> {
     const { target, options, budget, measurements } = this.#context;
     const [scenarios, planned] = [cases.map(({ value }) => value), this.#whileSearching('search', endMs)];
     // A finding in another lane can bring the end of the search forward.
@@ -39,7 +39,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     options.onCase?.(place);
     return Promise.all(
       scenarios.map((each) =>
-        this.#runOnTarget(each, { ...how, ...(run > 0 && { run }), ...(isMeasurement && { isMeasurement }) }),
+        this.#runOnTarget(each, { ...how, ...(run > 0 && { run }), ...(isMeasurement && { isMeasurement }) }, source),
       ),
     );
   }
@@ -72,9 +72,23 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
       const how = { ...this.#options('shrink', untilMs), executions: options.shrinkExecutions };
       this.#originals.push(finding);
       this.#keep(finding, 'shrink');
-      const shrunk = await (target.batch?.shrink(finding, how) ?? this.#shrunk(finding, how));
-      this.#keep({ ...finding, ...shrunk }, 'shrink');
+      const mildest = await this.#mildest(finding, how);
+      const shrunk = await (target.batch?.shrink(mildest, how) ?? this.#shrunk(mildest, how));
+      this.#keep({ ...mildest, ...shrunk }, 'shrink');
     });
+  }
+
+  /** Runs the case of a finding with ever milder faults, for as long as it still fails. */
+  async #mildest(finding: CaseFinding<Case, F>, how: RunOptions): Promise<CaseFinding<Case, F>> {
+    const { target } = this.#context;
+    const milder = target.milder?.(finding.scenario, finding.failure);
+    if (milder === undefined || how.isOver()) return finding;
+    const failure = await this.#failureOn(target, { ...finding, scenario: milder }, how);
+    if (failure === undefined) return finding;
+    const { source: _, ...unnamed } = finding;
+    const scenario = target.cut?.(milder, failure) ?? milder;
+    const found = { ...unnamed, failure, scenario, ...(finding.replay && { replay: 'not finished' as const }) };
+    return this.#mildest(this.#keep(found, 'shrink'), how);
   }
 
   /** It may be called again, for the findings that have come since. */
@@ -125,9 +139,18 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     const { target, options, budget } = this.#context;
     const how = this.#whileSearching('confirm', budget.endMs);
     const isComplete = ({ runs }: Repetition): boolean => runs >= (target.attempts ?? 1);
-    const repetition = given.failure.mustRecur ? await this.#repeatOn(target, given, how) : undefined;
+    let overload: string | undefined;
+    const noteOverload = (again: F): void => {
+      overload = again.overload;
+    };
+    const { failure } = given;
+    const repetition = failure.mustRecur
+      ? await this.#repeatOn(target, given, how, target.attempts, noteOverload)
+      : undefined;
     if (repetition?.failures === 0)
       return { ...given, repetition, status: isComplete(repetition) ? 'unconfirmed' : 'untried' };
+    if (overload !== undefined)
+      return { ...given, failure: { ...failure, overload, isGrave: true }, status: 'unconfirmed' };
     const finding = repetition ? reproduced(given, repetition) : given;
     return {
       ...finding,
@@ -188,8 +211,13 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     finding: Finding<Case, F>,
     how: RunOptions,
     runs = target.attempts ?? 1,
+    onFailure?: (again: F) => void,
   ): Promise<Repetition> {
-    const failsAgain = async (): Promise<boolean> => (await this.#failureOn(target, finding, how)) !== undefined;
+    const failsAgain = async (): Promise<boolean> => {
+      const again = await this.#failureOn(target, finding, how);
+      if (again !== undefined) onFailure?.(again);
+      return again !== undefined;
+    };
     return target.batch?.repeat(finding, how) ?? repeat(failsAgain, { ...how, runs, untilFailure: true });
   }
 
@@ -207,8 +235,17 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     return failures.find((each) => isSameKind(each, failure));
   }
 
-  #runOnTarget(scenario: Case, how: RunOptions): Promise<Run> {
-    return this.#context.target.run(scenario, how).finally(() => this.#oracle.checkStrayRuns());
+  #runOnTarget(scenario: Case, how: RunOptions, source?: string): Promise<Run> {
+    const { target, options, result, ongoing } = this.#context;
+    const key = Symbol('run');
+    const onFailure = (soFar: Run): void => {
+      this.#oracle.checkOngoing(key, scenario, soFar, how.run, source);
+      options.onProgress?.(result, how.purpose);
+    };
+    return target.run(scenario, { ...how, onFailure }).finally(() => {
+      ongoing.delete(key);
+      this.#oracle.checkStrayRuns();
+    });
   }
 
   /** Such a run also ends when another has ended the search. */

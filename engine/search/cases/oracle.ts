@@ -57,6 +57,20 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     return checked;
   }
 
+  /**
+   * Checks a case that is still running. Only failures that count without a further run are taken.
+   * @param key stands for this run in the context's `ongoing`.
+   */
+  checkOngoing(key: symbol, scenario: Case, soFar: Run, run = 0, source?: string): void {
+    const { target, budget, ongoing } = this.#context;
+    const { failures, summaries = [] } = target.check(scenario, soFar);
+    const findings = failures
+      .map((failure) => this.#found(failure, scenario, run, source))
+      .filter(({ status }) => status === 'violation');
+    ongoing.set(key, { findings, summaries });
+    if (findings.some(({ failure }) => !failure.isProvisional)) budget.noteViolation();
+  }
+
   /** Checks what the target has seen outside the results of its runs. */
   checkStrayRuns(): void {
     const { target } = this.#context;
@@ -129,22 +143,23 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   }
 
   #add(failure: F, value: fc.Value<Case>, run: number, source: string | undefined): void {
-    const { target } = this.#context;
-    if (!failure.isNote && !target.properties.some(({ id }) => id === failure.property))
-      throw new RangeError(`the target reports a failure of ${failure.property}, which is not among its properties`);
-    const scenario = target.cut?.(value.value, failure) ?? value.value;
+    const found = this.#found(failure, value.value, run, source);
     const kept = this.findingOf(failure);
-    const times = (kept?.times ?? 0) + 1;
+    if (run > 0 && this.#context.target.batch === undefined) this.generated.set(failure, value);
+    if (kept === undefined || this.#isBetter(found, kept)) this.keep(found);
+    else this.keep(breaking({ ...kept, times: found.times }, kept.status === found.status ? [failure.property] : []));
+  }
+
+  #found(failure: F, played: Case, run: number, source: string | undefined): CaseFinding<Case, F> {
+    const { target } = this.#context;
+    const { properties, notSelected = [] } = target;
+    if (!failure.isNote && ![...properties, ...notSelected].some(({ id }) => id === failure.property))
+      throw new RangeError(`the target reports a failure of ${failure.property}, which is not among its properties`);
+    const scenario = target.cut?.(played, failure) ?? played;
+    const times = (this.findingOf(failure)?.times ?? 0) + 1;
     const origin = { run, ...(source !== undefined && { source }), foundSize: target.sizeOf(scenario) };
-    const found = { failure, scenario, ...origin, status: this.#statusOf(failure), times, shrinkExecutions: 0 };
     const replay = target.withEarlier && { replay: 'not finished' as const };
-    if (run > 0 && target.batch === undefined) this.generated.set(failure, value);
-    const isNew = kept === undefined || this.#isBetter(found, kept);
-    this.keep(
-      isNew
-        ? { ...found, ...replay }
-        : breaking({ ...kept, times }, kept.status === found.status ? [failure.property] : []),
-    );
+    return { failure, scenario, ...origin, status: this.#statusOf(failure), times, shrinkExecutions: 0, ...replay };
   }
 
   #statusOf({ isNote, known, mustRecur }: F): FindingStatus {

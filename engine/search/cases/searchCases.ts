@@ -5,6 +5,7 @@ import { search } from '../search.ts';
 import type { CaseOptions } from './context.ts';
 import { CaseDriver } from './driver.ts';
 import { Measurements } from './measurements.ts';
+import { type Ongoing, withOngoing } from './ongoing.ts';
 import { CaseOracle } from './oracle.ts';
 import { reservesFor } from './reserves.ts';
 import { type CaseResult, emptyResult, OUT_OF_TIME, pendingGoal } from './result.ts';
@@ -27,9 +28,15 @@ export async function searchCases<Case, Run, F extends CaseFailure>(
 
 async function searchOnce<Case, Run, F extends CaseFailure>(
   target: CaseTarget<Case, Run, F>,
-  options: CaseOptions<Case, Run, F>,
+  given: CaseOptions<Case, Run, F>,
   endMs: EndMs,
 ): Promise<CaseResult<Case, F>> {
+  const ongoing: Ongoing<Case, F> = new Map();
+  const options: typeof given = {
+    ...given,
+    onMeasured: (soFar) => given.onMeasured?.(withOngoing(soFar, ongoing)),
+    onProgress: (soFar, phase) => given.onProgress?.(withOngoing(soFar, ongoing), phase),
+  };
   const notRun = isFirstShard(options.shard) ? OUT_OF_TIME : 'the first shard runs its fixed cases';
   const goals = (target.goals ?? []).map((goal) => pendingGoal(goal, notRun));
   const result: CaseResult<Case, F> = { ...emptyResult(), goals };
@@ -42,7 +49,7 @@ async function searchOnce<Case, Run, F extends CaseFailure>(
     isMeasuring: () => !measurements.isComplete,
   };
   const budget = new Budget(limits, reservesFor(target, options, result), result);
-  const context = { target, options, budget, result, measurements };
+  const context = { target, options, budget, result, measurements, ongoing };
   const oracle = new CaseOracle(context);
   const onProgress = (): void => options.onProgress?.(result, 'search');
   const driver = new CaseDriver(context, oracle);

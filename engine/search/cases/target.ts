@@ -17,6 +17,14 @@ export interface FailureCause {
 export interface CaseFailure extends Failure {
   /** It may be an accident of timing, so it counts only if it recurs on a fresh target. */
   readonly mustRecur?: boolean | undefined;
+  /** It is too grave to pass for an accident, so the verdict is unknown if it does not recur. */
+  readonly isGrave?: boolean | undefined;
+  /** What shows that the machine was too slow while it came. Such a failure does not confirm one that must recur. */
+  readonly overload?: string | undefined;
+  /** Its property is certainly broken, but its case is still finding out in which way. */
+  readonly isProvisional?: boolean | undefined;
+  /** Only for harm to data: how harsh a fault it takes, from 0 for none. Reports put the lowest number first. */
+  readonly harshness?: number | undefined;
   /** The title of the known bug that it is. It does not count, and is not shrunk. */
   readonly known?: string | undefined;
   /** It is shrunk and reported, but does not count. */
@@ -79,7 +87,7 @@ export interface Goal<Case> {
 }
 
 /** How one case is to be run. */
-export interface RunOptions {
+export interface RunOptions<Run = never> {
   /** When the run must end, as `performance.now()` counts. */
   readonly endMs: EndMs;
   /** Whether it must end now, by that time or because the user has interrupted it. */
@@ -89,6 +97,8 @@ export interface RunOptions {
   readonly run?: number;
   /** Whether the case is run for what it measures, so that it is worth finishing after a failure. */
   readonly isMeasurement?: boolean;
+  /** Takes the run so far whenever it has shown a further failure and goes on. Its result must then have a failure too. */
+  onFailure?(soFar: Run): void;
 }
 
 /** What a case has shown outside the result of `run`: after it had ended, or before the target broke off. */
@@ -101,6 +111,8 @@ export interface StrayRun<Case, Run> {
 export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   /** The target conforms if all of them pass. */
   readonly properties: readonly { readonly id: string; readonly title: string }[];
+  /** Those that the user's selection does not set out to show. They need not pass, but a failure of one counts. */
+  readonly notSelected?: readonly { readonly id: string; readonly title: string }[];
   /** Generates and shrinks cases. It shrinks fixed and stored ones only if its `canShrinkWithoutContext` accepts them. */
   readonly arbitrary: fc.Arbitrary<Case>;
   readonly goals?: readonly Goal<Case>[];
@@ -118,7 +130,7 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   /** How many steps a case has. */
   sizeOf(scenario: Case): number;
   /** @throws TargetError if the target breaks off, which ends the search as `unknown` */
-  run(scenario: Case, options: RunOptions): Promise<Run>;
+  run(scenario: Case, options: RunOptions<Run>): Promise<Run>;
   check(scenario: Case, run: Run): Checked<F>;
   /**
    * Called after the last run of a search. Further runs follow if that brings a failure to light.
@@ -127,6 +139,8 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   finish?(): Promise<void>;
   /** The part of a case that has led to a failure. */
   cut?(scenario: Case, failure: F): Case;
+  /** The case with a milder fault or none, if there is one. A fault is blamed only if that case does not fail alike. */
+  milder?(scenario: Case, failure: F): Case | undefined;
   /** Gives each of them once. It is asked after every `run` and `finish`, also after one that throws. */
   takeStrayRuns?(): readonly StrayRun<Case, Run>[];
   /**

@@ -5,6 +5,8 @@
  *   unknown, unless that limit has dropped only extra goals or generated cases.
  * - A promise is kept only if that part ran, each of its goals that is not optional showed its situation, and a check
  *   of the promise followed.
+ * - A violation counts whichever case has shown it, also if the selected cases were not meant to show its promise.
+ * - If a grave failure does not recur, or a deadline is missed only on an overloaded machine, the verdict is unknown.
  * - If a fault did not strike although the machine allows it, the verdict is unknown.
  * - If the target or the options allow no check, the promise is listed as not checked, with the option that would check it.
  */
@@ -12,6 +14,7 @@
 import type { Verdict } from '../../../properties/questions/index.ts';
 import { type Claim, factsOf, type UnprovenClaim, unseenIn } from './facts.ts';
 import {
+  type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
   EXTRA_NOT_RUN,
@@ -45,6 +48,30 @@ export interface CaseVerdict {
   readonly claims: readonly Claim[];
   /** What fixed scenarios were meant to show, but did not. */
   readonly unproven: readonly UnprovenClaim[];
+}
+
+/** The properties that get a verdict: those that the search has set out to show, and any other that it has found broken. */
+export function judgedProperties<Property extends { readonly id: string }>(
+  { properties, notSelected = [] }: { properties: readonly Property[]; notSelected?: readonly Property[] | undefined },
+  { findings }: CaseResult,
+): readonly Property[] {
+  const broken = findings
+    .filter((each) => each.status === 'violation' || leavesDoubt(each))
+    .flatMap(propertiesBrokenBy);
+  const further = notSelected.filter(({ id }) => broken.includes(id) && !properties.some((each) => each.id === id));
+  return [...properties, ...further];
+}
+
+/** Whether a finding that was not confirmed keeps its property from passing nevertheless. */
+export function leavesDoubt({ status, failure }: CaseFinding): boolean {
+  return status === 'unconfirmed' && failure.isGrave === true;
+}
+
+/** Why such a finding gives no verdict. */
+export function doubtOf({ failure: { overload, message } }: CaseFinding): string {
+  return overload === undefined
+    ? `the machine may have been too slow, since this did not come again on a fresh target: ${message}`
+    : `this machine is too slow to tell (${overload}; try fewer --jobs): ${message}`;
 }
 
 /** A target conforms if the search came to its end, and each property was checked, reached its goals and has no violation. */
@@ -84,6 +111,8 @@ function verdictOf(id: string, result: CaseResult): Pick<CaseProperty, 'verdict'
   if (violation !== undefined) return { verdict: 'fail', reason: violation };
   if (result.interrupted !== undefined) return { verdict: 'unknown', reason: result.interrupted.message };
   if (untried !== undefined) return { verdict: 'unknown', reason: `seen once, and not run again: ${untried}` };
+  const doubted = result.findings.find((each) => leavesDoubt(each) && each.failure.property === id);
+  if (doubted !== undefined) return { verdict: 'unknown', reason: doubtOf(doubted) };
   if (missed !== undefined) return notShown(missed);
   if (excused !== undefined) return { verdict: 'fail', reason: excused, tolerated: true };
   // Fixed cases share a target, so a failure may need the cases before it, which a fresh target has not had.

@@ -6,6 +6,9 @@
 import type { Cost, FailureCause, GridCell, Hit } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
+/** How harsh a fault is. The milder the fault that a loss takes, the graver the loss. */
+export const harshnesses = { none: 0, kill: 1, other: 2, power: 3 } as const;
+
 /** A broken promise. */
 export interface Violation {
   readonly property: string;
@@ -18,6 +21,12 @@ export interface Violation {
   readonly proofCommand?: string;
   /** A missed deadline. The machine may be at fault, so it counts only if it recurs on a fresh system. */
   readonly isLate?: boolean;
+  /** Answers have stayed away for good. Where a slow machine could explain that, it counts only if it recurs. */
+  readonly isOutage?: boolean;
+  /** For one that is suspected: nothing can change it any more, and the step only goes on to look for others. */
+  readonly isConfirmed?: boolean;
+  /** One of {@link harshnesses}, for harm to data. That of a loss otherwise follows from the steps before it. */
+  readonly harshness?: number | undefined;
   /** It is reported, but does not decide the verdict. */
   readonly isNote?: boolean;
   /** The events that prove it, such as the acknowledgement of a write and the read that lacks it. */

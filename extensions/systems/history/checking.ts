@@ -1,5 +1,13 @@
 /** Feeds a history to its checkers, while it is recorded or from a file, and collects their results by scenario. */
-import { addCell, type Cost, type GridCell, type Hit, type Incident } from '../../../engine/search/index.ts';
+import {
+  addCell,
+  type Cost,
+  findingKey,
+  type GridCell,
+  type Hit,
+  type Incident,
+} from '../../../engine/search/index.ts';
+import { grouped } from '../../../model/util/lists.ts';
 import type { AboutIncident, CheckContext, Checker, CostProof, Follower, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
@@ -19,11 +27,17 @@ export interface TimelineEvent {
 /** What one scenario has shown. */
 export interface Observations {
   readonly events: TimelineEvent[];
-  readonly violations: (Violation & { readonly step: number })[];
+  readonly violations: (Violation & { readonly step: number; readonly isProvisional?: boolean })[];
   /** Each with the lines that show it. */
   readonly situations: Map<string, readonly number[]>;
   /** Why a situation was not seen. */
   doubt?: string;
+  /** Whether a wait was in vain, with calls that hung or timed out. */
+  wasSilent?: boolean;
+  /** Whether a server has ended by itself. */
+  hasExit?: boolean;
+  /** What shows that the machine was too slow for deadlines. */
+  overload?: string;
   /** Why a fault did not strike. */
   notInjected?: string;
   /** Why the system or the options do not allow what the scenario is for. */
@@ -63,6 +77,13 @@ function inOrder(lines: readonly number[]): readonly number[] {
   return [...new Set(lines)].sort((one, other) => one - other);
 }
 
+/** One violation of each kind: the first of those that name their cause best. */
+function mostTelling<V extends Violation>(violations: readonly V[]): V[] {
+  return [...grouped(violations, findingKey).values()].map((alike) =>
+    alike.reduce((best, each) => ((each.precedence ?? 0) < (best.precedence ?? 0) ? each : best)),
+  );
+}
+
 /** The check of one history. */
 export class Checking implements CheckContext {
   step = -1;
@@ -98,6 +119,21 @@ export class Checking implements CheckContext {
     return this.violations[0] ?? this.#suspected[0];
   }
 
+  /** Grows whenever {@link soFar} may have a further violation. */
+  get suspicions(): number {
+    return this.#certain.length;
+  }
+
+  /** The results of the scenario under way, with the violations that it is certain to end with in some form. */
+  get soFar(): Observations {
+    const violations = this.#certain.map((each) => ({ step: this.step, ...each, isProvisional: !each.isConfirmed }));
+    return { ...this.#seen, events: [...this.#seen.events], violations: mostTelling(violations) };
+  }
+
+  get #certain(): readonly Violation[] {
+    return this.#suspected.filter(({ isLate, isOutage }) => !isLate && !isOutage);
+  }
+
   /**
    * Takes the next event, the header first.
    *
@@ -117,7 +153,7 @@ export class Checking implements CheckContext {
     const seen = this.#seen;
     const isExplained = ({ isLate, property }: Violation): boolean =>
       seen.violations.some((each) => !each.isLate && (isLate || each.property === property));
-    this.fail(...this.#suspected.splice(0).filter((each) => !isExplained(each)));
+    this.fail(...mostTelling(this.#suspected.splice(0)).filter((each) => !isExplained(each)));
     this.#seen = noObservations();
     return seen;
   }
@@ -211,7 +247,11 @@ export class Checking implements CheckContext {
   #track(event: HistoryEvent): void {
     if (event.type === 'call') this.#pending.set(this.line, event);
     else if (event.type === 'fault') for (const node of event.nodes) this.note(node, event.text, event.edge);
-    else if (event.type === 'exited') this.note(event.node, event.text);
+    else if (event.type === 'exited') {
+      this.note(event.node, event.text);
+      this.#seen.hasExit = true;
+    } else if (event.type === 'waited' && event.isSilent) this.#seen.wasSilent = true;
+    else if (event.type === 'ended' && event.overload !== undefined) this.#seen.overload = event.overload;
     else if (event.type === 'scenario') {
       [this.step, this.#only, this.#beganMs] = [0, event.only, event.atMs];
       this.#scenario = event.name;

@@ -128,6 +128,8 @@ export interface Waited {
   readonly ms: number;
   /** A try that began after the deadline was still in vain, and the wait was extended. */
   readonly isLate: boolean;
+  /** It was in vain, and most of its last calls were not refused promptly, but hung or timed out. */
+  readonly isSilent?: boolean;
 }
 
 /** A server has ended although nobody stopped it. */
@@ -142,6 +144,8 @@ export interface Ended {
   readonly type: 'ended';
   /** Why it did not come to its end. */
   readonly obstacle?: string;
+  /** What shows that the machine was too slow for the deadlines of a scenario that has failed. */
+  readonly overload?: string;
 }
 
 /** The last event. A history without it was cut off. */

@@ -64,6 +64,12 @@ export class HistoryFiles {
     if (file.isClosed) this.#prune();
   }
 
+  /** Writes what is still buffered, since a report cites it. */
+  flush(name: string): void {
+    const file = this.#files.get(name);
+    if (file !== undefined) this.#flush(name, file);
+  }
+
   /** Keeps a history for good if it is the first to show one of these things. */
   keepFirst(name: string, shown: readonly string[]): void {
     const file = this.#files.get(name);

@@ -116,10 +116,16 @@ export class Journal {
   }
 
   /** Tells the events that were not told yet. */
-  account({ violations, cells, facts, hits, incidents, readBack, forms, untriedForms }: Observations): Account {
+  account(seen: Observations): Account {
+    const account = this.accountSoFar(seen);
+    this.#told = { line: this.line, entries: this.#entries.length };
+    return account;
+  }
+
+  /** The same for a scenario that goes on, whose events will be told again. */
+  accountSoFar({ violations, cells, facts, hits, incidents, readBack, forms, untriedForms }: Observations): Account {
     const entries = this.#entries.slice(this.#told.entries);
     const first = this.#told.line + 1;
-    this.#told = { line: this.line, entries: this.#entries.length };
     const scenario = entries.find((each) => each.type === 'scenario');
     const lost = new Set(violations.flatMap((each) => each.lost ?? []));
     const began = scenario?.line ?? first;

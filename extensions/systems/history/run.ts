@@ -13,6 +13,7 @@ import { redact as redactSecrets } from '../../host/processes/secrets.ts';
 import type { CheckContext, View } from './checker.ts';
 import { type Checking, noObservations, type Observations } from './checking.ts';
 import type { Call, HistoryEvent, Reply, Untimed } from './events.ts';
+import { Pace } from './pace.ts';
 
 const LONGEST_ERROR = 1000;
 
@@ -108,13 +109,14 @@ export class Run {
   isReusable = true;
   /** Whether the scenario under way fills a row of the table, and goes on for that after it has failed. */
   isMeasuring = false;
+  readonly pace = new Pace();
   #isClosed = false;
   readonly #beganMs = performance.now();
   #over = new AbortController();
   readonly #problems = new Map<string, string>();
 
   constructor(
-    private readonly checking: Checking,
+    readonly checking: Checking,
     private readonly recorder: Recorder,
   ) {
     setMaxListeners(0, this.#over.signal);
@@ -177,7 +179,9 @@ export class Run {
   end(obstacle?: string): Observations {
     const violation = this.checking.failure;
     const why = violation ? `${violation.property} failed before the scenario had ended` : obstacle;
-    return this.#append({ type: 'ended', ...(why && { obstacle: this.redact(why) }) }) ?? noObservations();
+    const overload = violation && this.pace.overload;
+    const ended = { type: 'ended', ...(why && { obstacle: this.redact(why) }), ...(overload && { overload }) } as const;
+    return this.#append(ended) ?? noObservations();
   }
 
   /** Ends the history, and gives what the answers after the last scenario have shown. */
@@ -213,12 +217,15 @@ export class Run {
   async invoke<T>(request: string | Request<T>, work: Work<T>): Promise<T> {
     const { kept, ...called }: Request<T> = typeof request === 'string' ? { method: request } : request;
     const call = this.record({ type: 'call', ...called });
+    const noteAnswer = this.pace.call();
     let result: T;
     try {
       result = await work();
     } catch (error) {
       this.record({ type: 'answer', call, error: clip(this.redact(withCauses(error)), LONGEST_ERROR) });
       throw error;
+    } finally {
+      noteAnswer();
     }
     const reply = kept?.(result);
     const value = typeof reply?.value === 'object' && { value: this.#withoutSecrets(reply.value) };
@@ -296,7 +303,8 @@ export class Run {
     const extraMs = isLate ? overtimeMs() : 0;
     if (extraMs > 0) this.record({ ...waited(), for: `${what} overdue` });
     const hasCome = !isLate || (extraMs > 0 && (await this.until(holds, extraMs)));
-    this.record({ ...waited(), for: what });
+    const isSilent = !hasCome && this.pace.isSilent(this.settleMs);
+    this.record({ ...waited(), for: what, ...(isSilent && { isSilent }) });
     return hasCome;
   }
 

@@ -111,10 +111,18 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       since: described('The last line before the wait.', count),
       ms: decimal(0),
       isLate: described('Whether the deadline was missed.', flag),
+      isSilent: optional('Whether most of its last calls hung or timed out.', flag),
     },
   ],
   exited: ['A server has ended although nobody stopped it.', { atMs, node: words, text: words }],
-  ended: ['A scenario is over.', { atMs, obstacle: optional('Why it did not come to its end.', words) }],
+  ended: [
+    'A scenario is over.',
+    {
+      atMs,
+      obstacle: optional('Why it did not come to its end.', words),
+      overload: optional('What shows that the machine was too slow for its deadlines.', words),
+    },
+  ],
   closed: [
     'The last line. A history without it was cut off.',
     {

@@ -8,6 +8,7 @@ import {
   type CaseResult,
   type CaseVerdict,
   caseVerdict,
+  judgedProperties,
   searchCases,
   uncheckedIn,
 } from '../../../engine/search/index.ts';
@@ -91,11 +92,11 @@ export async function checkSystem(open: OpenSystem, options: SystemOptions = {})
 }
 
 function systemResult(
-  target: Pick<SearchedSystem, 'properties' | 'notTried' | 'faults'>,
+  target: Pick<SearchedSystem, 'properties' | 'notSelected' | 'notTried' | 'faults'>,
   result: CaseResult<SystemScenario, SystemFailure>,
   omitted: readonly Omission[],
 ): SystemResult {
-  const verdict = caseVerdict(target.properties, result);
+  const verdict = caseVerdict(judgedProperties(target, result), result);
   const reasons = uncheckedIn(verdict, result);
   const unchecked = target.properties.flatMap(({ id, title, subjects = [] }): readonly Omission[] => {
     const reason = reasons.get(id);

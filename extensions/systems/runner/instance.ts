@@ -4,6 +4,7 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
+import { findingKey } from '../../../engine/search/index.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
@@ -31,7 +32,7 @@ export interface Played extends Observations {
   readonly logs?: readonly ProgramLog[];
 }
 
-/** How scenarios are played. The first scenario on a system sets all but the last three for the others. */
+/** How scenarios are played. The first scenario on a system sets the first four for the others. */
 export interface PlayOptions {
   /** The ids of the properties that were selected and are promised. */
   readonly checked: readonly string[];
@@ -43,6 +44,8 @@ export interface PlayOptions {
   readonly outlastsLoss?: boolean;
   /** Whether the scenario fills a row of the table, and goes on for that after it has failed. */
   readonly isMeasurement?: boolean | undefined;
+  /** Takes what the scenario has shown so far, whenever that has a further violation and the scenario goes on. */
+  onFailure?(soFar: Played): void;
   isOver(): boolean;
 }
 
@@ -142,8 +145,12 @@ export class Instance {
     const { run, session } = this.#attached;
     run.isMeasuring = options.isMeasurement === true;
     const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
+    const tellFailures = this.#telling(run, options);
+    run.pace.begin();
     const isOver = (): boolean => {
+      run.pace.pulse();
       this.#recordExits(run);
+      tellFailures();
       return options.isOver();
     };
     const error = await watching(isOver, () => run.stop(), playing).catch((thrown: unknown) => thrown);
@@ -168,6 +175,25 @@ export class Instance {
     const limitMs = durations.runner.removalMs(this.driver.settleMs, this.startMs);
     this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
     return this.#closing;
+  }
+
+  /** Gives the function that passes on new violations of the scenario under way. */
+  #telling(run: Run, { onFailure }: PlayOptions): () => void {
+    const { checking } = run;
+    let told = { suspicions: 0, kinds: '' };
+    return () => {
+      if (run.isStopped || checking.suspicions === told.suspicions) return;
+      const { soFar, suspicions } = checking;
+      const kinds = soFar.violations.map((each) => `${findingKey(each)} ${each.precedence}`).join();
+      const isNews = kinds !== told.kinds;
+      told = { suspicions, kinds };
+      try {
+        if (isNews) onFailure?.({ ...soFar, steps: run.step + 1, crashes: this.scope.crashes() });
+      } catch (error) {
+        // Thrown from a timer, an error of the report would pass for one of the driver.
+        run.stop(error);
+      }
+    };
   }
 
   #attach({ slack, checked, onEvent, out }: PlayOptions): Attached {

@@ -135,6 +135,10 @@ export class JointTarget implements SearchedSystem {
     return this.#partFor(scenario).cut(scenario, failure);
   }
 
+  milder(scenario: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
+    return this.#partFor(scenario).milder(scenario, failure);
+  }
+
   async finish(): Promise<void> {
     const outcomes = await Promise.allSettled(this.#parts.map((part) => part.finish()));
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;

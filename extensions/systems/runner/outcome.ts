@@ -7,7 +7,7 @@
 import type { CaseFailure, Checked, RunSummary } from '../../../engine/search/index.ts';
 import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '../../../reports/cases/kind.ts';
 import { redact } from '../../host/processes/secrets.ts';
-import type { Violation } from '../history/checker.ts';
+import { harshnesses, type Violation } from '../history/checker.ts';
 import type { TimelineEvent } from '../history/checking.ts';
 import type { Account } from '../history/journal.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
@@ -46,19 +46,46 @@ export interface SystemFailure
   readonly proof?: FailureProof | undefined;
 }
 
+/**
+ * A slow machine can miss any deadline. It can also pass for a store that never serves again, unless that store has
+ * refused its calls promptly or has ended.
+ */
+function doubtsAbout(
+  { isLate, isOutage }: Pick<Violation, 'isLate' | 'isOutage'>,
+  { wasSilent, overload, hasExit }: Played,
+): Pick<CaseFailure, 'mustRecur' | 'isGrave' | 'overload'> {
+  const isInDoubt = isOutage === true && !hasExit && (wasSilent === true || overload !== undefined);
+  if (!isLate && !isInDoubt) return { mustRecur: isLate };
+  return { mustRecur: true, ...(!isLate && { isGrave: true }), ...(overload !== undefined && { overload }) };
+}
+
 /** Only a scenario that has passed to its end shows situations. */
-export function checkedRun({ goals, offered }: Plan, { name }: SystemScenario, run: SystemRun): Checked<SystemFailure> {
+export function checkedRun(
+  kind: AnyKind,
+  plan: Plan,
+  scenario: SystemScenario,
+  run: SystemRun,
+): Checked<SystemFailure> {
+  const { goals, offered } = plan;
+  const { name } = scenario;
   const { events, steps, crashes, logs, account, played = [], before = [] } = run;
   // A server's last error may say why it does not recover, but hardly why it has lost a write.
   const withCauses = (message: string, lost: unknown, isLate?: boolean): string => {
     const told = [message, ...crashes].join('; ');
     return [told, ...(lost === undefined && 'nodes' in offered ? errorsOfNamed(told, logs, isLate) : [])].join('; ');
   };
+  const weightOf = ({ lost, step, harshness }: Played['violations'][number]) => {
+    if (lost === undefined || harshness !== undefined) return undefined;
+    const taken = kind.harshnessOf?.((played.at(-1) ?? scenario).steps.slice(0, step + 1));
+    // Most stores lose something at a power loss, which must not stand for a loss that needs none.
+    return { harshness: taken, precedence: Number(taken === harshnesses.power) };
+  };
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
     ...{
+      ...weightOf({ message, ...violation }),
       ...violation,
       message: violation.steps ? message : withCauses(message, violation.lost, isLate),
-      mustRecur: isLate,
+      ...doubtsAbout({ ...violation, ...(isLate && { isLate }) }, run),
       mayHideWorse: violation.lost === undefined,
     },
     ...{
@@ -104,6 +131,14 @@ export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFai
     ...(earlier && played.length > 1 && { earlier: played.slice(0, -1) }),
     steps: name === undefined ? steps.slice(0, step + 1) : steps,
   };
+}
+
+/** The scenario of a loss with a milder fault or none. A step that tries many faults in turn has its own controls. */
+export function milderThan(kind: AnyKind, given: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
+  const { name: _, ...scenario } = given;
+  if (failure.harshness === undefined || failure.steps || scenario.earlier) return undefined;
+  const steps = kind.milder?.(scenario.steps);
+  return steps && { ...scenario, steps };
 }
 
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */

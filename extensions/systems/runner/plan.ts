@@ -21,7 +21,7 @@ export interface Selection {
   readonly suites?: readonly string[] | undefined;
   /** Ids, such as `DU-1`. */
   readonly properties?: readonly string[] | undefined;
-  /** Only the fixed scenarios whose names contain one of these texts run, and only their properties are checked. */
+  /** Only the fixed scenarios whose names contain one of these texts run. Only their properties can pass, but any can fail. */
   readonly scenarios?: readonly string[] | undefined;
   /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
   readonly nemesis?: string | readonly string[] | undefined;
@@ -35,6 +35,8 @@ export interface Plan {
   /** What scenarios are made for: the driver, with the faults that are left out as `unavailable`. */
   readonly offered: SystemDriver;
   readonly properties: readonly SystemProperty[];
+  /** The ids of those and of all others whose violations count, although no selected scenario is meant to show them. */
+  readonly watched: readonly string[];
   readonly omitted: readonly Omission[];
   /** The properties that the user has left out, wholly or with some of their scenarios. */
   readonly notSelected: readonly SystemProperty[];
@@ -192,16 +194,19 @@ export function planFor(
   const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
   const unlisted = unlistedProperties(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
-  const chosen = selectedProperties(kind, selection).filter(
-    (each) => !unlisted.includes(each) && (!selection.scenarios?.length || isDecidedBy(goals, each.id)),
-  );
+  const listed = selectedProperties(kind, selection).filter((each) => !unlisted.includes(each));
+  const chosen = listed.filter(({ id }) => !selection.scenarios?.length || isDecidedBy(goals, id));
   const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
   const omitted = chosen.flatMap((property) => {
     const exemption = exemptionOf(property, kind, offered, goals, isAskedFor);
     return exemption === undefined ? [] : { ...property, ...exemption };
   });
   const properties = chosen.filter(({ id }) => !omitted.some((each) => each.id === id));
-  const scope = isAskedFor ? { only: chosen.map(({ id }) => id) } : {};
+  const watched = listed.filter(
+    (each) =>
+      properties.includes(each) || (!chosen.includes(each) && !exemptionOf(each, kind, offered, allGoals, isAskedFor)),
+  );
+  const scope = isAskedFor ? { only: listed.map(({ id }) => id) } : {};
   const namesOf = (some: readonly AnyGoal[]) =>
     new Set(some.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)));
   const selectedNames = namesOf(goals);
@@ -215,6 +220,7 @@ export function planFor(
   return {
     offered,
     properties,
+    watched: watched.map(({ id }) => id),
     omitted,
     notSelected: propertiesOf(kind).filter(
       (each) => !unlisted.includes(each) && (!chosen.includes(each) || isDecidedBy(skipped, each.id)),

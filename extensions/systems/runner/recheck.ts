@@ -10,7 +10,6 @@ import {
   type CaseResult,
   type Checked,
   emptyResult,
-  type FindingStatus,
   findingKey,
   goalResult,
   mergeResults,
@@ -35,7 +34,7 @@ type Finding = CaseFinding<SystemScenario, SystemFailure>;
 /** A run that was made to confirm a missed deadline. */
 interface Confirmation {
   readonly steps: string;
-  readonly failures: readonly string[];
+  readonly failures: readonly SystemFailure[];
 }
 
 /** What all histories of one run have in common. */
@@ -46,6 +45,7 @@ const runOf = ({ checked, selection, methods, driver }: Opened): string =>
 class Recheck {
   readonly plan;
   readonly target;
+  readonly #kind;
   readonly #result: CaseResult<SystemScenario, SystemFailure>;
   /** Each with the steps by which a search would confirm it. */
   readonly #found: (readonly [Finding, string])[] = [];
@@ -57,6 +57,7 @@ class Recheck {
     played: ReadonlySet<string>,
   ) {
     const { kind, driver } = promisesIn(header);
+    this.#kind = kind;
     const today = planFor(kind, driver, header.selection ?? {}, (name) => wasPlanned(header, played, name));
     // The checkers drop the violations of any other property, so it must not pass.
     const properties = today.properties.filter(({ id }) => header.checked.includes(id));
@@ -71,14 +72,14 @@ class Recheck {
   }
 
   add(scenario: SystemScenario, run: SystemRun): void {
-    const checked = checkedRun(this.plan, scenario, run);
+    const checked = checkedRun(this.#kind, this.plan, scenario, run);
     const { purpose = 'search', run: number = 0 } = run.account?.scenario ?? {};
     addSummaries(this.#result, checked);
     for (const failure of checked.failures)
       if (purpose === 'search' || !failure.mustRecur) this.#addFailure(scenario, failure, number);
     if (purpose === 'search') this.#addSearched(scenario, checked, number);
     if (purpose === 'confirm' && run.account?.summary.outcome !== 'cut short')
-      this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures.map(findingKey) });
+      this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures });
     if (checked.failures.length === 0 && /^\S+ failed before/.test(run.obstacle ?? ''))
       this.interrupt(`${run.account?.summary.file} says that ${run.obstacle}, but its events do not show that`);
   }
@@ -88,7 +89,7 @@ class Recheck {
   }
 
   get result(): CaseResult<SystemScenario, SystemFailure> {
-    const findings = this.#found.map(([finding]) => ({ ...finding, status: this.#statusOf(finding.failure) }));
+    const findings = this.#found.map(([finding]) => ({ ...finding, ...this.#decided(finding.failure) }));
     return mergeResults([{ ...this.#result, findings }]);
   }
 
@@ -116,13 +117,16 @@ class Recheck {
   }
 
   /** A missed deadline counts only with the history in which it has recurred. */
-  #statusOf(failure: SystemFailure): FindingStatus {
+  #decided(failure: SystemFailure): Pick<Finding, 'status' | 'failure'> {
     const key = findingKey(failure);
-    if (!failure.mustRecur) return 'violation';
+    if (!failure.mustRecur) return { failure, status: 'violation' };
     const cases = this.#found.flatMap(([each, steps]) => (findingKey(each.failure) === key ? steps : []));
     const again = this.#confirmations.filter(({ steps }) => cases.includes(steps));
-    if (again.some(({ failures }) => failures.includes(key))) return 'violation';
-    return again.length >= ATTEMPTS ? 'unconfirmed' : 'untried';
+    const recurred = again.flatMap(({ failures }) => failures.filter((each) => findingKey(each) === key));
+    if (recurred.some(({ overload }) => overload === undefined)) return { failure, status: 'violation' };
+    if (recurred[0])
+      return { failure: { ...failure, overload: recurred[0].overload, isGrave: true }, status: 'unconfirmed' };
+    return { failure, status: again.length >= ATTEMPTS ? 'unconfirmed' : 'untried' };
   }
 }
 

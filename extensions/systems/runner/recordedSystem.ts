@@ -8,7 +8,7 @@ import { noObservations, type Observations } from '../history/checking.ts';
 import type { HistoryEvent, Opened } from '../history/events.ts';
 import type { HistoryFiles } from '../history/files.ts';
 import { Journal } from '../history/journal.ts';
-import type { SystemScenario } from '../scenarios/kind.ts';
+import type { EarlierScenario, SystemScenario } from '../scenarios/kind.ts';
 import type { Instance, Played } from './instance.ts';
 import type { SystemRun } from './outcome.ts';
 
@@ -29,7 +29,7 @@ export interface Recording {
 }
 
 /** How a scenario is run. */
-export type Playing = Pick<RunOptions, 'purpose' | 'isOver' | 'run' | 'isMeasurement'>;
+export type Playing = Pick<RunOptions<SystemRun>, 'purpose' | 'isOver' | 'run' | 'isMeasurement' | 'onFailure'>;
 
 /** A result without steps. */
 export function unplayed(obstacle: string, seen: Observations = noObservations()): Played {
@@ -38,6 +38,8 @@ export function unplayed(obstacle: string, seen: Observations = noObservations()
 
 /** A deadline is confirmed with twice the time, so that a machine that is merely slow does not confirm it. */
 const slackFor = (purpose: Playing['purpose']): number => (purpose === 'confirm' ? 2 : 1);
+
+const asEarlier = ({ name, steps }: SystemScenario): EarlierScenario => ({ ...(name && { name }), steps });
 
 /** Stores a problem that has left the run without a verdict while no system was open, such as an `open` that failed. */
 export function recordProblem({ files, origin }: Recording, header: Opened, problem: string): void {
@@ -92,6 +94,11 @@ export class RecordedSystem {
       slack: slackFor(playing.purpose),
       isMeasurement: playing.isMeasurement,
       outlastsLoss: playing.purpose === 'search',
+      onFailure: (soFar: Played): void => {
+        files.flush(journal.file);
+        const played = [...this.#played, scenario].map(asEarlier);
+        playing.onFailure?.({ ...soFar, account: journal.accountSoFar(soFar), played });
+      },
     };
     const played = await this.instance.play(scenario, options).catch((error: unknown) => {
       strays.push({ scenario, run: this.#told(journal, unplayed('the run broke off')) });
@@ -152,6 +159,6 @@ export class RecordedSystem {
     const shown = [...played.violations.map((each) => `${findingKey(each)} ${each.step}`), ...played.situations.keys()];
     const keys = shown.map((each) => `${each} ${outcome} ${purpose}`);
     this.recording.files.keepFirst(journal.file, isCited ? [...keys, journal.file] : keys);
-    return { ...played, account, played: this.#played.map(({ name, steps }) => ({ ...(name && { name }), steps })) };
+    return { ...played, account, played: this.#played.map(asEarlier) };
   }
 }

@@ -21,7 +21,7 @@ import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts
 import { headerOf } from './header.ts';
 import { Instance } from './instance.ts';
 import { type Lane as LaneOf, Lanes, type Need } from './lanes.ts';
-import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { ATTEMPTS, checkedRun, cutAt, milderThan, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import { expectPlayable, sizeToOpen } from './playable.ts';
 import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
@@ -85,7 +85,7 @@ function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
   const planned = [...new Set(plan.goals.flatMap(({ cases }) => cases.map(({ name }) => name)))];
   const recording: Recording = {
     files: options.files ?? new HistoryFiles(options),
-    checked: plan.properties.map(({ id }) => id),
+    checked: plan.watched,
     origin: { selection, planned, ...(options.files && { isJoint: true }) },
     working: new Set(),
     onStep: options.onStep,
@@ -289,11 +289,15 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   }
 
   check(scenario: SystemScenario, run: SystemRun): Checked<SystemFailure> {
-    return checkedRun(this.plan, scenario, run);
+    return checkedRun(this.#kind, this.plan, scenario, run);
   }
 
   cut(scenario: SystemScenario, failure: SystemFailure): SystemScenario {
     return cutAt(this.plan, scenario, failure);
+  }
+
+  milder(scenario: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
+    return milderThan(this.#kind, scenario, failure);
   }
 
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */

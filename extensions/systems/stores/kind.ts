@@ -18,6 +18,7 @@ import type { StoreCheck } from './goals/shorthands.ts';
 import type { StoreStep } from './goals/step.ts';
 import { targetsOf } from './grid.ts';
 import { dispensable, placementMembers, problemsOf, quorumMembers, storeMembers } from './members.ts';
+import { harshnessOf, milder } from './milder.ts';
 import { notTried } from './notTried.ts';
 import { procedureGoals } from './procedures/scenarios.ts';
 import { rehearses } from './procedures/steps.ts';
@@ -60,6 +61,8 @@ export const plain = {
   stepSchema,
   swarm,
   simpler: simplerSteps,
+  harshnessOf,
+  milder,
   lacking,
   describe: (step) => describeStep(step),
   attach: (driver, run) => new StoreSession(driver, run),

@@ -2,6 +2,7 @@
  * A simulated clock for whole runs of the kit. Vitest's fake timers search all pending timers for each one that they
  * fire, which took more than a third of the time of a run.
  */
+import os from 'node:os';
 import { setTimeout as realSleep, setImmediate as turn } from 'node:timers/promises';
 
 class Timer {
@@ -62,7 +63,11 @@ function install(clock: Clock): () => void {
     clearTimeout: (timer: NodeJS.Timeout | undefined) => clock.clear(timer) || real.clearTimeout(timer),
   });
   Object.assign(performance, { now: () => clock.nowMs });
+  // Simulated time knows nothing of the load of the real machine.
+  const { loadavg } = os;
+  os.loadavg = () => [0, 0, 0];
   return () => {
+    os.loadavg = loadavg;
     Object.assign(globalThis, real);
     Reflect.deleteProperty(performance, 'now');
   };

@@ -78,7 +78,9 @@ function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], 
   const { key } = first.write;
   const value = data.ids.copy().held.has(key) ? `${key} is listed, but its value` : `the value of ${key}`;
   const message = `${ofValues.message}; ${value} ${how}`;
-  if (loss === undefined) return { ...ofValues, message };
+  // A call that fails may only have timed out.
+  const isOutage = fetches.every(({ state }) => state === 'unreadable');
+  if (loss === undefined) return { ...ofValues, message, ...(isOutage && { isOutage }) };
   return {
     ...loss,
     message: `${loss.message}; besides, ${message}`,
@@ -108,7 +110,7 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
   const [copy, method] = [set.copy(), set.workload.readMethod(undefined)];
   if (copy.called <= since) {
     const message = `all faults are over, but ${method}() has not answered in ${seconds(ms)}${data.thrownBy(method)}`;
-    return [{ property, kind: 'nothing can be read', message, isLate: !isFinal }];
+    return [{ property, kind: 'nothing can be read', message, isLate: !isFinal, isOutage: true }];
   }
   const writes = copy.lacks(since);
   if (data.gap !== undefined) {
@@ -150,7 +152,7 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
     const lossAfter = ({ since, ms }: Waited): Violation | undefined => {
       const isDefinite = ({ state, called }: Fetch): boolean =>
         state !== 'unreadable' || (overdue > since && called > overdue);
-      const values = data.fetches.failing(since).filter(isDefinite);
+      const values = data.lostValues(since).filter(isDefinite);
       const witnesses = holdAll ? outages.members.length : Number.POSITIVE_INFINITY;
       const loss = withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
       const isSeenOnNodes = context.header.methods.includes('readNode');
@@ -162,7 +164,12 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
       loss && beyondBudget !== '' ? { ...loss, message: loss.message + beyondBudget } : loss;
     const judge = (wait: Waited, isOver: boolean, isFinal: boolean): void => {
       const loss = isOver ? withBudget(lossAfter(wait)) : undefined;
-      const found = loss ? [loss] : data.sets.flatMap((set) => unserved(data, set, wait, isFinal));
+      // That a store serves nothing at all breaks another promise, and says nothing about its data.
+      const isToldElsewhere = ({ isOutage }: Violation): boolean =>
+        isOutage === true && wait.for === 'service' && context.isChecked('WQ-12');
+      const found = loss
+        ? [loss]
+        : data.sets.flatMap((set) => unserved(data, set, wait, isFinal)).filter((each) => !isToldElsewhere(each));
       context.fail(...found.filter(({ isLate }) => !isLate));
       context.suspect(...found.filter(({ isLate }) => isLate));
     };

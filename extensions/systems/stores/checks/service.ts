@@ -32,7 +32,8 @@ export function servesAgain(property: string): Checker {
       if (event.for === 'service') context.checked(property);
       if (data.hasWrittenSince(event.since)) return;
       if (event.for === 'service overdue') context.suspect(late);
-      else if (event.for === 'service') context.fail({ ...late, kind: 'never serves again', isLate: false });
+      else if (event.for === 'service')
+        context.fail({ ...late, kind: 'never serves again', isLate: false, isOutage: true });
     };
   };
 }

@@ -7,7 +7,7 @@
 
 import { amount, figure } from '../../../../reports/cases/figures.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
-import type { CheckContext, Checker, Violation } from '../../history/checker.ts';
+import { type CheckContext, type Checker, harshnesses, type Violation } from '../../history/checker.ts';
 import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
 import type { Check } from '../../scenarios/check.ts';
 import { mayLose } from '../driver/budget.ts';
@@ -72,7 +72,7 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
 }
 
 /** What a program usually has to do differently. */
-function repairOf({ outcome, hasFailedCall, isAfterRestart, rule = '' }: Trial): string {
+function repairOf({ outcome, hasFailedCall, isAfterRestart, isKill, rule = '' }: Trial): string {
   const { is, items = [] } = outcome;
   if (hasFailedCall)
     return 'treat a failed write or sync as fatal: report it, and take no further write until the files have been recovered';
@@ -80,6 +80,8 @@ function repairOf({ outcome, hasFailedCall, isAfterRestart, rule = '' }: Trial):
     return 'let a start remove or reuse what a crash has left, such as a lock or a temporary file';
   if (isAfterRestart)
     return 'let the recovery cut off a torn end, and sync the files and folders that it keeps, before a new write is acknowledged';
+  if (isOutage(outcome) && isKill)
+    return 'let a start accept a change that is half done, or make that change one step: write a new file, and rename it over the old one';
   if (isOutage(outcome))
     return 'let the recovery discard what was never synced, such as the torn end of a log; or sync new data before anything refers to it';
   if (is !== 'lost') return 'give each record a checksum, and let the recovery discard those that fail it';
@@ -88,6 +90,12 @@ function repairOf({ outcome, hasFailedCall, isAfterRestart, rule = '' }: Trial):
   return rule.startsWith('any file system')
     ? 'write the data to its file before it is acknowledged, and never overwrite its only copy'
     : 'before a write is acknowledged, sync its data, and the folder of each file that was created, linked or renamed for it';
+}
+
+function harshnessOf(trial: Trial): number {
+  // A failed sync shows only at a power loss, but even a store that syncs each write may have that flaw.
+  if (trial.hasFailedCall) return harshnesses.other;
+  return trial.isKill ? harshnesses.kill : harshnesses.power;
 }
 
 function violationOf(trial: Trial, property: string, kind: string, store: Store): Violation {
@@ -100,6 +108,7 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
     ...(pick !== undefined && { pick }),
     ...(isStrict && { strictPosix: true }),
   };
+  const harshness = harshnessOf(trial);
   const script = isLibrary(store) ? 'reproduce.sh' : 'start.sh';
   const proofCommand = folder === undefined ? undefined : `sh ${shellWord(`${folder}/${script}`)}`;
   const purpose = isLibrary(store) ? 'to read this state' : 'to start the servers on this state';
@@ -117,8 +126,10 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
     message: message.join('\n'),
     advice: `in the code of the ${isLibrary(store) ? 'library' : 'server'}, ${repairOf(trial)}`,
     ...(proofCommand !== undefined && { proofCommand }),
-    // A flaw that shows without a failed call is not blamed on one.
-    precedence: failsCalls(search) ? 1 : 0,
+    // A flaw that shows without a power loss or a failed call is not blamed on one.
+    precedence: 2 * harshness + Number(failsCalls(search)),
+    harshness,
+    isConfirmed: true,
     steps: [step],
     ...(outcome.is === 'lost' && { lost: outcome.items ?? [] }),
   };

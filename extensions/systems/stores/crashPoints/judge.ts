@@ -17,6 +17,7 @@ import { scratchBeside } from '../../../../fixtures/files.ts';
 import { formOfText } from '../../../../model/util/sampling.ts';
 import { statesFolder } from '../../../../reports/cases/histories.ts';
 import { durations } from '../../../host/durations.ts';
+import { overloadOfMachine } from '../../history/pace.ts';
 import type { Built, StateChoice } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
 import type { FailedState } from '../driver/library.ts';
@@ -25,6 +26,7 @@ import { someOf } from '../state/dataset.ts';
 import { keys } from '../workloads/keys.ts';
 import { mayNeedOperator } from './design.ts';
 import { remembers } from './memory.ts';
+import { RecordingFailed } from './moments.ts';
 import { isNote, isOutage, type Outcome, observed, propertyOf } from './observations.ts';
 import { NOTHING_OWED, type Owed, owedKeys } from './owed.ts';
 import { owedBy, type Recorded, type Recorder } from './recorder.ts';
@@ -51,12 +53,25 @@ export class Findings {
   slowestMs: number | undefined;
   /** The sorts of failure that were confirmed. The search goes on for others, and spends no time on further such states. */
   readonly known = new Set<string>();
+
+  /** Whether such a failure was confirmed, or the same without a power loss. */
+  knows(tried: Omit<Tried, 'choice' | 'owed'>): boolean {
+    const killed = { ...tried, built: { ...tried.built, isPowerLoss: false } };
+    return this.known.has(sortOf(tried)) || (!tried.hasFailedCall && this.known.has(sortOf(killed)));
+  }
 }
 
-/** What makes two failures alike. A failed call may be blamed only for what a kill shows, or only for what a power loss does. */
+/** What makes two failures alike. What a kill shows is graver than the same after a power loss, and so is news. */
 function sortOf({ built, outcome, hasFailedCall }: Omit<Tried, 'choice' | 'owed'>): string {
   const property = propertyOf({ hasFailedCall, hasLostPage: built.hasLostPage, outcome });
-  return `${property} ${outcome.is} ${hasFailedCall && built.isPowerLoss}`;
+  return `${property} ${outcome.is} ${built.isPowerLoss}`;
+}
+
+/** @throws RecordingFailed if a starved machine could explain the outcome, which leaves the run without a verdict. */
+function expectFastMachine({ is }: Outcome): void {
+  const overload = is === 'silent' || is === 'unwritable' || is === 'behind' ? overloadOfMachine() : undefined;
+  if (overload !== undefined)
+    throw new RecordingFailed(`this machine is too slow to tell whether the store serves (${overload})`);
 }
 
 function symptomOf({ is, items = [] }: Outcome): FailedState['symptom'] {
@@ -76,7 +91,7 @@ export class Judge {
     private readonly options: SearchOptions,
     private readonly recorded: Recorded,
     private readonly findings: Findings,
-    private readonly earlierCrash?: string,
+    private readonly earlierCrash?: { readonly text: string; readonly isPowerLoss: boolean },
   ) {
     const files = [...new Set(recorded.mapped.map(formOfText))];
     this.#mappings =
@@ -123,13 +138,14 @@ export class Judge {
     const isSettled = this.#brokenBy(first) === undefined || this.#excuseFor(first) !== undefined;
     const tried = isSettled ? first : await attempt(durations.crashPoints.startMs(run.settleMs));
     if (tried.outcome.is !== 'kept') {
+      if (!isSettled) expectFastMachine(tried.outcome);
       const excuse = this.#excuseFor(tried) ?? (isSettled ? undefined : await this.#excuseForNoWrite());
       if (excuse === undefined) await this.#record(tried, tried.built.form);
       else this.#leaveUnjudged(excuse);
       return false;
     }
     const { text } = await ask('explain', choice);
-    const judge = new Judge(this.stage, this.options, tried.recorded, this.findings, text);
+    const judge = new Judge(this.stage, this.options, tried.recorded, this.findings, { ...tried.built, text });
     for (let later = 0; later < tried.recorded.states; later += 1) await judge.judge({ nth: later, isFollowUp: true });
     return true;
   }
@@ -145,7 +161,7 @@ export class Judge {
 
   /** One that is not checked is no finding, and is counted each time. */
   #isKnown(tried: Tried): boolean {
-    return this.#brokenBy(tried) !== undefined && this.findings.known.has(sortOf(tried));
+    return this.#brokenBy(tried) !== undefined && this.findings.knows(tried);
   }
 
   async #record(tried: Tried, form: string): Promise<void> {
@@ -158,6 +174,7 @@ export class Judge {
       hasLostPage: built.hasLostPage,
       hasFailedCall,
       ...(this.earlierCrash !== undefined && { isAfterRestart: true }),
+      ...(!built.isPowerLoss && !this.earlierCrash?.isPowerLoss && { isKill: true }),
       outcome,
     };
     const details = outcome.is === 'kept' ? {} : { ...(await this.#explain(tried)), pick, isStrict };
@@ -198,7 +215,7 @@ export class Judge {
       absent: built.absent,
       patienceMs,
       isServerless: this.recorded.isServerless,
-      isLossKnown: isFirst && this.findings.known.has(sortOf({ built, hasFailedCall, outcome: { is: 'lost' } })),
+      isLossKnown: isFirst && this.findings.knows({ built, hasFailedCall, outcome: { is: 'lost' } }),
     });
     return { choice, built, owed, outcome, hasFailedCall };
   }
@@ -220,9 +237,11 @@ export class Judge {
     const excuseAgain = this.#excuseFor(again);
     if (excuseAgain !== undefined) return this.#leaveUnjudged(excuseAgain);
     if (again.outcome.is === 'kept') return again;
+    expectFastMachine(again.outcome);
     if (again.outcome.is === 'silent') await this.#expectServiceAsBefore(again.outcome);
+    const isBeyondTiming = isCertain || again.outcome.is === 'refused';
     if (built.absent === undefined)
-      return this.#blame(isCertain && built.isPowerLoss ? await this.#simplest(again) : again);
+      return this.#blame(isBeyondTiming && built.isPowerLoss ? await this.#simplest(again) : again);
     if (await this.#isDueToPowerLoss(again, built.absent)) return again;
     return this.#leaveUnjudged(
       'at some instants the followers alone showed fewer writes than their disks may have held',
@@ -307,10 +326,11 @@ export class Judge {
     return mayBeStale || (absent !== undefined && absent === asReplicated(driver)?.fixedLeader);
   }
 
-  async #explain({ choice }: Tried) {
-    const { text, rule, operations } = await this.stage.servers.ask('explain', choice);
+  async #explain({ choice, outcome }: Tried) {
+    const refusing: [string] | [] = outcome.is === 'refused' && outcome.node !== undefined ? [outcome.node] : [];
+    const { text, rule, operations } = await this.stage.servers.ask('explain', choice, ...refusing);
     const [failure] = this.recorded.failures;
-    const restart = this.earlierCrash && `${this.earlierCrash}; the store was started again to take writes`;
+    const restart = this.earlierCrash && `${this.earlierCrash.text}; the store was started again to take writes`;
     const earlier = restart ?? failure;
     return {
       crash: earlier === undefined || text.includes(earlier) ? text : `${earlier}; later, ${text}`,

@@ -72,6 +72,8 @@ export interface Trial {
   readonly hasFailedCall: boolean;
   /** Whether the store had been started on the state of an earlier crash, and had taken writes. */
   readonly isAfterRestart?: boolean;
+  /** Whether the disks have lost nothing, neither in this crash nor in an earlier one. */
+  readonly isKill?: boolean;
   readonly outcome: Outcome;
   /** The others are only in a trial that has failed. */
   readonly crash?: string;
@@ -91,6 +93,7 @@ const trial = open<Trial>({
   hasLostPage: flag,
   hasFailedCall: flag,
   isAfterRestart: optional(flag),
+  isKill: optional(flag),
   outcome: open<Outcome>({
     is: oneOf(['kept', 'lost', 'garbled', 'behind', 'invented', 'refused', 'silent', 'unwritable']),
     node: optional(words),

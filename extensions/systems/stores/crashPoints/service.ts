@@ -294,7 +294,7 @@ class CrashPointService implements CrashPointCalls {
     };
   }
 
-  explain(choice: StateChoice): ReturnType<CrashPointCalls['explain']> {
+  explain(choice: StateChoice, failed?: string): ReturnType<CrashPointCalls['explain']> {
     const { disks, ending, found, after } = this.#recordingOf(choice);
     const { crashes, focus, others, withoutLeader } = this.#stateOf(choice);
     // The disk of a node that stays down explains nothing.
@@ -304,12 +304,23 @@ class CrashPointService implements CrashPointCalls {
     const hasLoss = (nth: number): boolean => Boolean(disks[nth]?.model.lostIn(crashes[nth] ?? NO_CRASH).length);
     const hasFailure = (nth: number): boolean =>
       Boolean(disks[nth]?.model.recording.operations.some(({ kind }) => kind === 'failure'));
+    // A server that refuses to start has read only its own disk, whatever the others have lost.
+    const own = running.filter((nth) => nodeOf(this.#tracer.names[nth] ?? '', this.nodes) === failed);
     const told =
-      running.find(hasFailure) ?? [focus, ...running].find((nth) => running.includes(nth) && hasLoss(nth)) ?? focus;
+      running.find(hasFailure) ??
+      own.find(hasLoss) ??
+      own[0] ??
+      [focus, ...running].find((nth) => running.includes(nth) && hasLoss(nth)) ??
+      focus;
     const model = disks[told]?.model;
     if (model === undefined) throw new RangeError('nothing was recorded');
     const { text, rule, operations } = explain(model, crashes[told] ?? NO_CRASH, ending.acknowledged);
-    const fate = others === 'killed' ? 'were killed' : 'lost power';
+    const fate =
+      others === 'killed' && (told === focus || !hasLoss(focus))
+        ? 'were killed'
+        : others === 'killed'
+          ? 'were killed or lost power'
+          : 'lost power';
     const aftermath = withoutLeader ? `, and ${ending.leader} stayed down` : '';
     const beside = this.nodes.length > 1 ? ` (the other nodes ${fate} at that instant${aftermath})` : '';
     const isOnOnePath = found !== undefined && after === undefined && hasFailure(told);

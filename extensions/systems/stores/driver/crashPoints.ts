@@ -155,7 +155,8 @@ export interface CrashPointCalls {
   /** Among the first so many states, one that has lost the end of something and no page amid it. */
   findPowerLoss(among: number): number | undefined;
   build(choice: StateChoice): Built;
-  explain(choice: StateChoice): Explanation;
+  /** @param failed the node that has refused to start on the state, whose own disk is then explained. */
+  explain(choice: StateChoice, failed?: string): Explanation;
   /** For each id: how many nodes, but for one, have it in the bytes of a file in the state that was built last. */
   copiesOf(ids: readonly string[], absent: string): readonly number[];
   /** Writes the state that was built last into a new folder, as it was before a server ran on it. */

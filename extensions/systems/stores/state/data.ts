@@ -71,6 +71,12 @@ export class Data implements View {
     else if (!this.#answerWrite(event, line) && event.error === undefined) this.#answerRead(event, line, call);
   };
 
+  /** The values that fetches since a line have not brought. A call that fails proves nothing while no read is answered either. */
+  lostValues(since: number): readonly Fetch[] {
+    const isServing = this.ids.copy().called > since;
+    return this.fetches.failing(since).filter(({ state }) => isServing || state !== 'unreadable');
+  }
+
   /** The values that were fetched from a node, or without one by the application. */
   fetchesFrom(node: string | undefined): Fetches {
     if (node === undefined) return this.fetches;

@@ -163,9 +163,9 @@ export class Losses implements View {
 
   /** A loss beyond the budget is demanded again in full, so that the usual checks report it. */
   #count(since: number): void {
-    const { sets, fetches } = this.#data;
+    const { sets } = this.#data;
     const unlisted = sets.flatMap((set) => (set.copy().called > since ? set.copy().misses() : []));
-    const withoutValue = fetches.failing(since).flatMap(({ write, state }) => (state === 'wrong' ? [] : write));
+    const withoutValue = this.#data.lostValues(since).flatMap(({ write, state }) => (state === 'wrong' ? [] : write));
     this.counted = this.of([...new Set([...unlisted, ...withoutValue])]);
     this.#lastCount = this.counted;
     for (const { writes } of this.counted.filter(isWithinBudget)) for (const write of writes) write.excuse = 'lost';

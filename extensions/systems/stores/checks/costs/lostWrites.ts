@@ -58,7 +58,7 @@ export class LostWrites {
     const data = this.#data;
     const witnesses = asReplicated(this.driver) ? this.#outages.members.length : Number.POSITIVE_INFINITY;
     const unlisted = data.sets.flatMap((set) => lostIn(data, set, line, witnesses));
-    const losses = this.#withAllowed([...unlisted, ...data.fetches.failing(line).map(({ write }) => write)]);
+    const losses = this.#withAllowed([...unlisted, ...data.lostValues(line).map(({ write }) => write)]);
     return data.ids.copy().called > line || losses.length > 0 ? losses : undefined;
   }
 

@@ -81,7 +81,7 @@ class Availability {
     const advice = this.#data.thrownBy('write') + (this.#emptiedAdvice ?? hintFor(driver, this.#outages));
     const refusal = { property: 'WQ-12', message: `no write is acknowledged ${this.#although(wait)}${advice}` };
     if (wait.for === 'service' && !mayNeedOperator(driver, this.#outages))
-      context.fail({ ...refusal, kind: 'never serves again' });
+      context.fail({ ...refusal, kind: 'never serves again', isOutage: true });
     else context.suspect({ ...refusal, kind: 'no write with a quorum', ...this.#late(wait) });
   }
 

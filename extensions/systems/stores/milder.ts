@@ -1,0 +1,32 @@
+/** Tells how harsh the faults of a scenario are, and gives the same scenario with milder ones, so that a loss is blamed on no more than it needs. */
+
+import { harshnesses } from '../history/checker.ts';
+import { crash } from './faults/crash.ts';
+import { power } from './faults/power.ts';
+import { faultIn } from './faults/steps.ts';
+import type { StoreStep } from './goals/step.ts';
+
+/** The steps that only use a store. */
+const calm = new Set(['write', 'read', 'startWriters', 'writeOldKeys', 'startTransactions', 'wait', 'heal']);
+/** The steps that do something to the disks or the members of a store, although they belong to no fault. */
+const upheavals = new Set(['replace', 'lose', 'addNode', 'removeNode', 'runProcedure']);
+
+function harshnessOfStep(step: StoreStep): number {
+  const fault = faultIn([step]);
+  if (fault === power) return harshnesses.power;
+  if (fault === crash || step.do === 'crash' || step.do === 'interrupt') return harshnesses.kill;
+  return fault !== undefined || upheavals.has(step.do) ? harshnesses.other : harshnesses.none;
+}
+
+/** That of the harshest fault. */
+export function harshnessOf(steps: readonly StoreStep[]): number {
+  return Math.max(harshnesses.none, ...steps.map(harshnessOfStep));
+}
+
+/** A kill takes the place of each power loss. Without any of those, all faults are left out. */
+export function milder(steps: readonly StoreStep[]): readonly StoreStep[] | undefined {
+  const harshness = harshnessOf(steps);
+  if (harshness === harshnesses.none) return undefined;
+  if (harshness < harshnesses.power) return steps.filter((step) => calm.has(step.do));
+  return steps.map((step) => (step.do === power.name && 'nodes' in step ? { ...step, do: 'stop' } : step));
+}
