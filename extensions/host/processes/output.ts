@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { durations } from '../durations.ts';
+import { lastMessages } from './quoting.ts';
 import { redact } from './secrets.ts';
 
 /** A command that has been started. */
@@ -102,19 +103,11 @@ export function endOf({ exitCode, signalCode }: ChildProcess): string {
   return signalCode === null ? `ended with exit code ${exitCode}` : `was ended by ${signalCode}`;
 }
 
-/** A frame of a stack trace, as Java and Node.js print them below the message of an error. */
-const STACK_FRAME = /^\s+(at |\.\.\. \d+ more)/;
-
 /** The end of a program's output without secrets, to be appended to a sentence. */
 export function lastLines(output: string): string {
-  const lines = redact(output.slice(-LONGEST_TAIL))
-    .split('\n')
-    .filter((line) => line.trim() !== '');
-  // What follows the last frame, such as the fields of an error and the release of Node.js, says less than its message.
-  const lastFrame = lines.findLastIndex((line) => STACK_FRAME.test(line));
-  const endsInTrace = lastFrame >= 0 && lines.at(-1)?.startsWith('Node.js v');
-  const told = lines.slice(0, endsInTrace ? lastFrame : undefined).filter((line) => !STACK_FRAME.test(line));
-  const end = told.slice(-4).join(' | ').slice(-800);
+  const end = lastMessages(redact(output.slice(-LONGEST_TAIL)))
+    .join(' | ')
+    .slice(-800);
   return end === '' ? '' : `: ${end}`;
 }
 

@@ -3,7 +3,8 @@
  * a refused upload, before its properties may pass. `goalsOf` chooses and orders the goals that fit a given job.
  */
 
-import type { FixedGoal } from '../scenarios/check.ts';
+import type { Violation } from '../history/checker.ts';
+import type { FixedGoal, Step } from '../scenarios/check.ts';
 import { changesWith, type DataTrait, dataTraits, fixedChanges, withoutSorts } from './data.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
@@ -12,6 +13,9 @@ import { describeStep } from './stepWords.ts';
 
 /** So many runs cross the end of a week and, by the clock of a job file, of a year. */
 export const NIGHTS = 12;
+
+/** So many nights in a row show what a job does to the backup of the night before. */
+export const ORDINARY_NIGHTS = 3;
 
 /** What a history can show. */
 export const situations = {
@@ -31,6 +35,7 @@ export const situations = {
   restoreLate: 'a backup was restored after months without a run',
   loseMachine: 'the backups were restored on a new machine',
   restore: 'a request or file operation of a restore failed',
+  ordinary: 'the job ran on several nights in a row, without a fault and with plain data',
   changeData: 'the job saved data as people have it',
   pages: 'a listing came in several pages',
   neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
@@ -88,7 +93,26 @@ function firstTries(): readonly Goal[] {
   });
 }
 
-/** What a job can get wrong on every night, without any fault. */
+/** Whether a step only lets nights pass, with the plain data and without a fault. */
+export function isOrdinary(step: Step): boolean {
+  return 'nights' in step && Array.isArray(step.nights) && step.nights.flat().length === 0;
+}
+
+function ordinaryNights(count: number): BackupStep {
+  return { do: 'changeData', nights: Array.from({ length: Math.max(count, ORDINARY_NIGHTS) }, () => []) };
+}
+
+/** The steps without their data or their fault, for a violation that an ordinary night could show as well. */
+export function milder(
+  steps: readonly BackupStep[],
+  { cause }: Pick<Violation, 'cause'>,
+): readonly BackupStep[] | undefined {
+  if (!cause?.explainedBy?.includes('calm')) return undefined;
+  const nights = steps.flatMap((step) => (step.do === 'changeData' ? ordinaryNights(step.nights.length) : []));
+  return nights.length > 0 ? nights : [{ ...backup, times: ORDINARY_NIGHTS }];
+}
+
+/** What a job can get wrong on every night, without any fault. Plain data comes first, so that no other is blamed for that. */
 function completeness(driver: Backups): readonly Goal[] {
   const { source = 'folder', hasSample, keep, keepAtMost = keep } = driver;
   const { keepsAll, horizonDays, outageRuns } = new Retention(driver);
@@ -103,7 +127,9 @@ function completeness(driver: Backups): readonly Goal[] {
     const nights = withoutSorts(changesWith(trait, source, Math.min(outageRuns, NIGHTS)), driver.without);
     return nights.flat().length === 0 ? [] : goal(traitScenarios[trait], { do: 'changeData', nights });
   });
+  const ordinary = only('a few ordinary nights', ordinaryNights(ORDINARY_NIGHTS));
   return [
+    { properties: ofSnapshots, situation: situations.ordinary, isOptional: true, scenarios: ordinary },
     goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
     ...ofTraits,
     ...(hasSample ? [goal('the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })] : []),
@@ -251,7 +277,7 @@ function undecidableFor(driver: Backups): readonly string[] {
   return driver.keepsAll || cannotAge ? ['SN-4', 'SN-5'] : [];
 }
 
-/** The goals for a job, in the order of their importance. Plain nights without a fault come last. */
+/** The goals for a job, in the order of their importance. Long runs of nights without a fault come last. */
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
@@ -272,6 +298,7 @@ export function goalsOf(driver: Backups): readonly Goal[] {
 /** The fault that a fixed scenario is about. */
 export function faultOf([step]: readonly BackupStep[]): string {
   if (step === undefined) return '';
+  if (isOrdinary(step)) return 'none';
   if ('request' in step) return step.request === 'put' ? 'outage' : 'denied deletions';
   return 'fault' in step ? step.fault : (faultNameOf(step) ?? '');
 }

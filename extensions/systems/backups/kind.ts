@@ -7,7 +7,7 @@ import type { Kind } from '../scenarios/kind.ts';
 import { checks } from './checks/index.ts';
 import { omissibleSorts } from './data.ts';
 import type { Backups } from './driver.ts';
-import { faultOf, goalsOf, isIntercepted } from './goals.ts';
+import { faultOf, goalsOf, isIntercepted, milder } from './goals.ts';
 import { daysToExpiry } from './retention.ts';
 import { BackupSession } from './session.ts';
 import { type BackupStep, lackingFor, randomStep, simplerSteps, stepSchema } from './steps.ts';
@@ -97,6 +97,7 @@ export const backups: Kind<Backups, BackupStep> = {
   faultOf,
   steps: randomStep,
   simpler: simplerSteps,
+  milder,
   describe: describeStep,
   notTried,
   attach: (driver, run) => new BackupSession(driver, run),

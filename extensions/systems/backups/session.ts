@@ -10,6 +10,7 @@ import { CalledJob, type Job } from './calledJob.ts';
 import { Runs } from './checks/runs.ts';
 import { type NightlyChanges, traitOf } from './data.ts';
 import type { Backups } from './driver.ts';
+import { isOrdinary } from './goals.ts';
 import { isFatal } from './interception.ts';
 import { observed } from './observations.ts';
 import { RestoreSweeps } from './restoreSweeps.ts';
@@ -92,7 +93,7 @@ export class BackupSession implements Session<BackupStep> {
       case 'loseMachine':
         return this.#loseMachine();
       case 'changeData':
-        return this.#changeData(step.nights);
+        return isOrdinary(step) ? this.#ordinaryNights(step.nights.length) : this.#changeData(step.nights);
       case 'neighbour':
         return this.#setNeighbour(true);
       case 'nights':
@@ -153,6 +154,12 @@ export class BackupSession implements Session<BackupStep> {
     if (!isSourceFault(fault)) return this.#sweeps?.once(fault);
     observed.standsFor.record(this.run, [{ do: 'breakSource', fault }]);
     return this.#job.runOnce({ do: 'breakSource', fault });
+  }
+
+  /** Other scenarios count on a store that is not yet full. */
+  async #ordinaryNights(count: number): Promise<void> {
+    this.run.isReusable = false;
+    for (let night = 0; night < count; night += 1) await this.#recover(1);
   }
 
   /** More data would make later sweeps longer, and a job that loses some would fail in all of them. So they get a fresh system. */

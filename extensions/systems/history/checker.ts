@@ -38,7 +38,7 @@ export interface Violation {
   /** Of two violations of one kind, the one with the lower number names its cause better, and is reported. */
   readonly precedence?: number;
   /** Violations with one cause make one finding, whatever their properties. */
-  readonly cause?: FailureCause;
+  readonly cause?: FailureCause | undefined;
   /** Where a step tries many faults in turn: the steps that try only the one that has failed. */
   readonly steps?: readonly { readonly do: string }[];
 }

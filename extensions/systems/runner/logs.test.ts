@@ -34,6 +34,15 @@ test.each([
     "mysqld: File 'bin.index' not found (OS errno 13 - Permission denied)\n[ERROR] The designated data directory /d is unusable.",
     "mysqld: File 'bin.index' not found (OS errno 13 - Permission denied)",
   ],
+  [
+    `Error: in 18+, the data lies elsewhere\n${'  more about that\n'.repeat(25)}`,
+    'Error: in 18+, the data lies elsewhere',
+  ],
+  [
+    `panic: no snapshot\n\ngoroutine 1 [running]:\n${'main.run(0x1)\n\t/src/main.go:7 +0x1d\n'.repeat(30)}`,
+    'panic: no snapshot',
+  ],
+  [`ERROR bad record ${'a1B2'.repeat(100)} at 7`, 'ERROR bad record … at 7'],
   ['ready for connections', undefined],
 ])('a finding quotes the last error of the server that it names: %j', (text, error) => {
   const logs = ['db1', 'db10'].map((name) => ({ name, text }));

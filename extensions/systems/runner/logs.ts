@@ -11,6 +11,7 @@ import { START_LOG } from '../../../reports/logs.ts';
 import { clip } from '../../../reports/text.ts';
 import { inert } from '../../../reports/wrapping.ts';
 import { durations } from '../../host/durations.ts';
+import { messageLines, withoutData } from '../../host/processes/quoting.ts';
 import type { Scope } from '../../host/processes/scope.ts';
 import { within } from '../history/run.ts';
 
@@ -27,7 +28,7 @@ export async function logTails(scope: Scope): Promise<readonly ProgramLog[]> {
 
 /** How servers mark an error: by a level, by MongoDB's severity, or by Redis's `#` with a word for a failure. */
 const ERROR =
-  /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b(error|fatal|panic):|\[(emerg|ALERT)\]|"(s|level)":\s*"(E|F|error|fatal|panic)"|\d # .*([Ee]rror|[Ff]ail|[Cc]an't|[Uu]nable|[Bb]ad )|Permission denied|No space left/;
+  /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b(error|fatal|panic):|^\w*Error:|\[(emerg|ALERT)\]|"(s|level)":\s*"(E|F|error|fatal|panic)"|\d # .*([Ee]rror|[Ff]ail|[Cc]an't|[Uu]nable|[Bb]ad )|Permission denied|No space left/;
 /** Warnings, and what only follows from another error or from a crash that the kit has caused. */
 const AFTERMATH =
   /^its health check|# WARNING|Aborting$|Fatal error in defaults handling|system is (starting up|shutting down|not yet accepting)|terminating connection due to|Failed to initialize plugins|designated data directory|data directory has files in it/;
@@ -38,11 +39,11 @@ const STAMP = /^(\d+:[A-Z] \d+ \w+ \d+ |[\d-]{10}[ T]+)[\d:.,]+(Z|[+-][\d:]+| [A
 const JSON_STAMP = /^\{"t":.*?"msg":/;
 
 const quoted = (line: string): string =>
-  clip(line.replace(STAMP, '').replace(JSON_STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
+  clip(withoutData(line).replace(STAMP, '').replace(JSON_STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
 
 /** The last error near the end of a log. A line that only announces one, as Redis prints it, comes with those after it. */
 function lastErrorIn(text: string): string | undefined {
-  const lines = text.split('\n').slice(-most.searched);
+  const lines = messageLines(text).slice(-most.searched);
   const nth = lines.findLastIndex((line) => ERROR.test(line) && !AFTERMATH.test(line));
   const isHeading = lines[nth]?.startsWith('***') === true;
   return nth < 0 ? undefined : quoted(lines.slice(nth, nth + (isHeading ? 4 : 1)).join(' '));

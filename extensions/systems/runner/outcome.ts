@@ -133,11 +133,11 @@ export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFai
   };
 }
 
-/** The scenario of a loss with a milder fault or none. A step that tries many faults in turn has its own controls. */
+/** The scenario of a loss with a milder fault or none. */
 export function milderThan(kind: AnyKind, given: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
   const { name: _, ...scenario } = given;
-  if (failure.harshness === undefined || failure.steps || scenario.earlier) return undefined;
-  const steps = kind.milder?.(scenario.steps);
+  if (failure.harshness === undefined || scenario.earlier) return undefined;
+  const steps = kind.milder?.(scenario.steps, failure);
   return steps && { ...scenario, steps };
 }
 

@@ -89,8 +89,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   simpler?(step: S): readonly S[];
   /** One of `harshnesses`: that of the harshest fault among these steps. */
   harshnessOf?(steps: readonly S[]): number;
-  /** The steps with a milder fault or none; undefined if they have none. */
-  milder?(steps: readonly S[]): readonly S[] | undefined;
+  /** The steps with a milder fault or none, which may show this harm to data too. Undefined if there are none. */
+  milder?(steps: readonly S[], violation: Pick<Violation, 'cause'>): readonly S[] | undefined;
   /** The shared faults that its steps use. */
   readonly faults?: readonly NamedFault[];
   /** The members or nodes that a driver lacks to take a step of a fixture. */

@@ -2,6 +2,7 @@
 
 import { harshnesses } from '../history/checker.ts';
 import { crash } from './faults/crash.ts';
+import { crashPoints } from './faults/crashPoints.ts';
 import { power } from './faults/power.ts';
 import { faultIn } from './faults/steps.ts';
 import type { StoreStep } from './goals/step.ts';
@@ -26,7 +27,8 @@ export function harshnessOf(steps: readonly StoreStep[]): number {
 /** A kill takes the place of each power loss. Without any of those, all faults are left out. */
 export function milder(steps: readonly StoreStep[]): readonly StoreStep[] | undefined {
   const harshness = harshnessOf(steps);
-  if (harshness === harshnesses.none) return undefined;
+  // A search of crash points has its own controls.
+  if (harshness === harshnesses.none || steps.some((step) => step.do === crashPoints.name)) return undefined;
   if (harshness < harshnesses.power) return steps.filter((step) => calm.has(step.do));
   return steps.map((step) => (step.do === power.name && 'nodes' in step ? { ...step, do: 'stop' } : step));
 }

@@ -5,7 +5,7 @@
 
 import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
-import { NIGHTS, situations } from '../goals.ts';
+import { NIGHTS, ORDINARY_NIGHTS, situations } from '../goals.ts';
 import { observed } from '../observations.ts';
 import { hasGainedDigit } from './counter.ts';
 import { Repository } from './repository.ts';
@@ -61,6 +61,7 @@ class Coverage {
     if (finished > retention.runsToFill) context.saw(situations.rotation);
     if (hasExpired && retention.horizonDays > 0) context.saw(situations.expiry);
     if (this.#neighbour) context.saw(situations.neighbour, this.#neighbour);
+    if (finished > ORDINARY_NIGHTS && this.#runs.isCalm) context.saw(situations.ordinary);
     if (finished >= NIGHTS) context.saw(situations.nights);
     if (hasGainedDigit(this.#repository.ids.slice(-3, -1))) context.saw(situations.digit);
   }

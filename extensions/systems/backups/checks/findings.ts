@@ -3,7 +3,7 @@
  * so a report has one finding for each cause, which says how grave its harm is and how it is usually repaired.
  */
 
-import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
+import { type CheckContext, type Follower, harshnesses, type View, type Violation } from '../../history/checker.ts';
 import { type DataTrait, dataTraits } from '../data.ts';
 import { observed } from '../observations.ts';
 import { Repository } from './repository.ts';
@@ -143,6 +143,7 @@ export class Findings implements View {
       ...violation,
       kind: `${harm ?? kind}, ${causes[cause][0]}`,
       precedence: rank + precedence,
+      ...(harm !== undefined && harm !== 'a partial backup is listed' && { harshness: harshnessOf(cause) }),
       cause: { name: cause, gravity, explainedBy },
     };
   }
@@ -184,11 +185,14 @@ export class Findings implements View {
 
   /** The cause of what a run has left that has met an error or a kill. */
   #causeInRun(): Cause {
-    const { success, hit } = this.#runs.latest;
+    const { success, hit, requests } = this.#runs.latest;
     const { damaged, hasLatest, hasLost } = this.#repository;
     if (success !== undefined && !hasLatest && hit?.fault !== 'kill') return 'error';
     if (hasLost) return hasLatest ? 'misled' : 'early';
-    return damaged && this.#repository.wasFinished(damaged.id) ? 'halfDeleted' : 'partial';
+    if (damaged === undefined || !this.#repository.wasFinished(damaged.id)) return 'partial';
+    // A job may use the name of an old backup again, and was then writing it.
+    const last = requests.findLast(({ changed }) => changed.some((key) => key.includes(damaged.id)));
+    return last?.kind === 'put' ? 'partial' : 'halfDeleted';
   }
 
   /** The causes that would show in the same way. If the search finds one of them too, only that is reported. */
@@ -238,6 +242,11 @@ export class Findings implements View {
 /** Whether a cause lies in the data, of which a backup then lacks a part. */
 function isOfData(cause: Cause | undefined): boolean {
   return cause === 'incomplete' || dataTraits.some((trait) => trait === cause);
+}
+
+function harshnessOf(cause: Cause): number {
+  if (cause === 'calm' || isOfData(cause)) return harshnesses.none;
+  return cause === 'power' ? harshnesses.power : harshnesses.other;
 }
 
 /** The kind of the violation of a restore that has met a fault. */

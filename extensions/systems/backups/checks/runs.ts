@@ -9,6 +9,7 @@ import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DataTrait } from '../data.ts';
 import type { DiskCrash, RequestFault } from '../driver.ts';
+import { isOrdinary } from '../goals.ts';
 import { type FaultyRestore, observed, type RunBegins, type SeenRequest } from '../observations.ts';
 import { type BackupStep, faultNameOf, isMoment, START } from '../steps.ts';
 import { sourceWords, tempWords } from '../stepWords.ts';
@@ -87,7 +88,7 @@ export class Runs implements View {
   #steps: readonly BackupStep[] | undefined;
   #isNightly = false;
   /** Whether this scenario has no faults, and only lets days pass. */
-  #isCalm = false;
+  isCalm = false;
   #denial = '';
   /** The line of the run before the latest. */
   #before = 0;
@@ -112,7 +113,7 @@ export class Runs implements View {
       this.cause = this.point = this.#next = this.#steps = undefined;
       this.scenario = event.steps;
       this.#isNightly = event.steps.length === 1 && event.steps[0]?.do === 'nights';
-      this.#isCalm = event.steps.every((step) => ['nights', 'calendar', 'backup'].includes(step.do));
+      this.isCalm = event.steps.every((step) => ['nights', 'calendar', 'backup'].includes(step.do) || isOrdinary(step));
     } else if (event.type === 'fault') this.#deny(event);
     else if (event.type === 'call' && event.method === 'changeData') this.hasVariedData = true;
     else if (event.type === 'call' && event.method === 'backup') this.latest.starts += 1;
@@ -143,7 +144,7 @@ export class Runs implements View {
    */
   get precedence(): number {
     const { cause } = this;
-    if (cause === undefined) return this.#isCalm ? 0 : 3;
+    if (cause === undefined) return this.isCalm ? 0 : 3;
     if (cause.fault === 'power' || cause.fault === 'empty') return 4;
     return cause.run === this.latest.line ? 1 : 2;
   }
