@@ -124,7 +124,7 @@ test('a lost write is shown from its acknowledgement to the read, and its histor
   const lost = textIn(out, 'counterexamples/DU-1/lost.txt').trim().split('\n');
   expect(text).toContain(`${lost.length} acknowledged writes`);
   expect((await certify(join(out, 'histories/2.jsonl'), out)).code).toBe(1);
-  expect(readdirSync(join(out, 'histories'))).toEqual(['1.jsonl', '2.jsonl']);
+  expect(readdirSync(join(out, 'histories'))).toEqual(['1.jsonl', '2.jsonl', '3.jsonl']);
   await reported(sound, durability, out);
   expect(readdirSync(join(out, 'histories'))).toEqual(['1.jsonl']);
   const [earlier = ''] = readdirSync(join(out, 'earlier'));
