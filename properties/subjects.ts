@@ -56,7 +56,7 @@ export const subjectDefinitions: Readonly<Record<SubjectName, SubjectDefinition>
     members: [],
   },
   retention: {
-    title: 'snapshot retention and restore',
+    title: 'snapshot retention',
     bases: ['snapshot', 'restore'],
     clauses: ['S01', 'S02', 'S03', 'S06', 'S07', 'S08', 'S09', 'S10', 'S11', 'S12', 'S13'],
     main: ['SN-1', 'SN-2', 'SN-4', 'SN-5'],

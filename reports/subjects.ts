@@ -1,5 +1,5 @@
 import { type CampaignResult, type SubjectResult, subjectResults } from '../engine/index.ts';
-import { subjectDefinitions } from '../properties/subjects.ts';
+import { subjectTitle } from './outline/subjectTitle.ts';
 import { markdown, markdownTable, plain } from './text.ts';
 
 type Judged = Pick<CampaignResult, 'properties' | 'goals'>;
@@ -48,7 +48,7 @@ function subjectLine(result: SubjectResult): string {
 export function subjectRows(result: Judged): readonly (readonly [string, string, string, string, string])[] {
   return subjectResults(result).map((each) => [
     each.subject,
-    subjectDefinitions[each.subject].title,
+    subjectTitle(each.subject, result),
     each.verdict,
     subjectExtent(each),
     wouldCatchText(each),

@@ -10,7 +10,13 @@ import { type FiledStory, type Findings, newCauses } from '../../reports/finding
 import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { changedStatuses, oldBugSections } from '../../reports/oldBugs/sections.ts';
 import { headlineOf } from '../../reports/outline/headline.ts';
-import { isMainPromise, keptIn, otherSubjectLines, uncheckedGroups } from '../../reports/outline/promises.ts';
+import {
+  isMainPromise,
+  keptIn,
+  keptTitle,
+  otherSubjectLines,
+  uncheckedGroups,
+} from '../../reports/outline/promises.ts';
 import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
@@ -103,7 +109,7 @@ function keptLines(result: CampaignResult): readonly string[] {
   const named = kept.some(isMainPromise) ? kept.filter(isMainPromise) : kept.slice(0, PROMISES_NAMED);
   const rest = kept.length - named.length;
   return [
-    ...named.map(({ id, title }) => plain(`${title} (${id})`)),
+    ...named.map((property) => plain(`${keptTitle(property)} (${property.id})`)),
     ...(rest === 0 ? [] : [`and ${rest} more, which the report lists`]),
   ];
 }

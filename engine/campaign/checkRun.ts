@@ -41,7 +41,11 @@ function keepFailures(
   // Only what is shrunk gets a worst case.
   const harm =
     policy.repeatsExactly && judge.failures.some(({ isKnown }) => isKnown !== true)
-      ? harmOf(scenario, steps)
+      ? harmOf(
+          scenario,
+          steps,
+          judge.failures.map(({ index }) => index),
+        )
       : undefined;
   const worst = harm !== undefined && harm.lostLoads + harm.outageMs > 0 ? { worst: { scenario, run, harm } } : {};
   for (const failure of judge.failures) {

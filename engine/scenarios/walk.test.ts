@@ -6,6 +6,7 @@ import { type ProfileName, profiles } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import type { State } from '../../model/replication/state.ts';
 import { initialState, step } from '../../model/replication/step.ts';
+import { usedShareOf } from '../../model/replication/usage.ts';
 import type { Command, CommandKind, Scenario } from '../../model/scenario.ts';
 import { choiceTape } from '../../model/util/choiceTape.ts';
 import { suites } from '../../properties/questions/index.ts';
@@ -31,6 +32,18 @@ describe('scenarios', () => {
   it('are the same for the same seed', { tags: 'long' }, () => {
     const draw = (): unknown => fc.sample(arbitrary(100), { seed: 3, numRuns: 5 });
     expect(draw()).toEqual(draw());
+  });
+
+  it('write no more to a disk than it holds', () => {
+    for (const { topology, commands, choices } of drawn('balancing', 'documented-3.4', 1, 30)) {
+      let state = initialState(profile, topology);
+      for (const [nth, command] of commands.entries()) {
+        const before = state;
+        state = step(referenceRules, before, command, choiceTape(choices[nth] ?? [])).state;
+        for (const disk of command.do === 'load' ? state.backends.flatMap(({ disks }) => disks) : [])
+          if (usedShareOf(before, disk) <= 1) expect(usedShareOf(state, disk)).toBeLessThanOrEqual(1);
+      }
+    }
   });
 
   it('are plain JSON', () => {

@@ -22,15 +22,21 @@ export function worseOf(one: Harmful | undefined, other: Harmful | undefined): H
   return (compareHarm(one.harm, other.harm) || other.run - one.run) >= 0 ? one : other;
 }
 
-/** What the answers of a target have cost its clients, measured against those of the reference. */
-export function harmOf(scenario: Scenario, steps: readonly Answered[]): Harm {
+/**
+ * What the answers of a target have cost its clients, measured against those of the reference.
+ *
+ * @param failed the steps at which properties have failed. A target puts its replicas elsewhere than the reference, and so may rightly
+ * refuse what that takes. An outage therefore counts only once a property has objected to a refusal.
+ */
+export function harmOf(scenario: Scenario, steps: readonly Answered[], failed: readonly number[]): Harm {
   const reference = referenceAt(scenario);
   const expected = steps.map(({ command }, nth) => {
     const outcome = reference?.outcomeOf(command, scenario.choices[nth] ?? []);
     reference?.keep();
     return outcome;
   });
-  return { lostLoads: lostLoads(steps, expected), outageMs: longestOutage(steps, expected) };
+  const from = Math.min(...failed.filter((nth) => steps[nth]?.outcome.kind === 'refused'));
+  return { lostLoads: lostLoads(steps, expected), outageMs: longestOutage(steps.slice(from), expected.slice(from)) };
 }
 
 function lostLoads(steps: readonly Answered[], expected: readonly (Outcome | undefined)[]): number {

@@ -26,20 +26,25 @@ export async function withWorst(
   if (evidence.form === 'law' || isOver(options.endMs ?? never)) return counterexample;
   const drawn = (found.worst ?? found).scenario;
   const harm = await harmIfFailing(drawn, found, options);
-  if (harm === undefined || compareHarm(harm, harmOf(evidence.scenario, evidence.trace)) <= 0) return counterexample;
-  const scenario = await shortened(drawn, harm, found, options);
+  const shown = harmOf(evidence.scenario, evidence.trace, [evidence.trace.length - 1]);
+  if (harm === undefined || compareHarm(harm, shown) <= 0) return counterexample;
+  const { scenario, harm: most } = await shortened({ scenario: drawn, harm }, found, options);
   const { trace, timeline, interrupted } = await witness(options.adapter, scenario, newJudge([], options.profile));
-  return interrupted
-    ? counterexample
-    : { ...counterexample, worst: { scenario, trace, timeline, harm: harmOf(scenario, trace) } };
+  return interrupted ? counterexample : { ...counterexample, worst: { scenario, trace, timeline, harm: most } };
+}
+
+/** A scenario, and the harm that it does. */
+interface Harming {
+  readonly scenario: Scenario;
+  readonly harm: Harm;
 }
 
 async function shortened(
-  drawn: Scenario,
-  harm: Harm,
+  { scenario: drawn, harm }: Harming,
   found: ScenarioFinding,
   options: MinimizeOptions,
-): Promise<Scenario> {
+): Promise<Harming> {
+  let latest = harm;
   const { scenario } = await shrink(withoutContext(drawn), {
     arbitrary: new ShrinkableCase(drawn, (best, after) =>
       (after instanceof Removal ? after : new Removal(best.commands.length, 0)).next(best),
@@ -48,10 +53,12 @@ async function shortened(
     isDone: () => isOver(options.endMs ?? never),
     attempt: async ([candidate]) => {
       const other = await harmIfFailing(candidate.value, found, options);
-      return { executions: 1, better: other !== undefined && compareHarm(other, harm) >= 0 ? candidate : undefined };
+      if (other === undefined || compareHarm(other, harm) < 0) return { executions: 1, better: undefined };
+      latest = other;
+      return { executions: 1, better: candidate };
     },
   });
-  return scenario;
+  return { scenario, harm: latest };
 }
 
 /** The removal of `size` commands before `end`. The next ones move to the front, and then begin again at the back with half the size. */
@@ -86,5 +93,6 @@ async function harmIfFailing(
   const steps: Answered[] = [];
   const onStep = notingIn(steps);
   await runOn(adapter, scenario, judge, onStep, endMs);
-  return judge.failures.some((other) => isSame(other, failure)) ? harmOf(scenario, steps) : undefined;
+  const again = judge.failures.find((other) => isSame(other, failure));
+  return again && harmOf(scenario, steps, [again.index]);
 }

@@ -11,10 +11,12 @@ export const PRINTED = 2e-3;
 export function judgeScores(say: Say, all: readonly LoadRow[]): void {
   const rows = all.filter(({ Capacity }) => Capacity > 0);
   const replicas = rows.reduce((sum, { ReplicaNum }) => sum + ReplicaNum, 0);
+  // A stored scenario may put more on a disk than it holds. Beside such a share, any real difference can vanish in an average.
+  const isPossible = rows.every((row) => shareOf(row) <= 1);
   for (const less of rows) {
     judgePercent(say, less);
     for (const more of cases(say, rows)) {
-      if (Math.abs(less.Score - more.Score) < PRINTED / 4) judgeTie(say, less, more, replicas);
+      if (isPossible && Math.abs(less.Score - more.Score) < PRINTED / 4) judgeTie(say, less, more, replicas);
       const hasNoMoreLoad = less !== more && shareOf(less) <= shareOf(more) && less.ReplicaNum <= more.ReplicaNum;
       if (!hasNoMoreLoad || (shareOf(less) < shareOf(more) && areWeighedUnalike(say, less, more))) continue;
       say.exercised();
@@ -52,7 +54,10 @@ function judgeTie(say: Say, less: LoadRow, more: LoadRow, replicas: number): voi
 
 function told(...rows: readonly LoadRow[]): string {
   return rows
-    .map((row) => `${row.BeId} with ${shareOf(row)} used and ${row.ReplicaNum} replicas ${row.Score}`)
+    .map(
+      (row) =>
+        `${row.BeId} with ${row.UsedCapacity} of ${row.Capacity} bytes used and ${row.ReplicaNum} replicas ${row.Score}`,
+    )
     .join(', ');
 }
 

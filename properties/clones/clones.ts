@@ -133,10 +133,11 @@ function judgeInPlace(step: Step, say: Say, before: TabletView, after: TabletVie
     say.exercised();
     const is = Tablets.rowOn(after, task.DestBe);
     if (is?.ReplicaId !== was.ReplicaId) {
-      about(say, after).violated(
-        'replica replaced',
-        `the lagging replica ${was.ReplicaId} of ${Tablets.describe(after)} became ${is?.ReplicaId ?? 'nothing'} instead of being repaired`,
-      );
+      const fate =
+        is === undefined
+          ? 'is gone instead of being repaired'
+          : 'was replaced, since its ReplicaId has changed. If it was repaired in place, let it keep its ReplicaId';
+      about(say, after).violated('replica replaced', `the lagging replica of ${Tablets.describe(after)} ${fate}`);
     }
   }
 }

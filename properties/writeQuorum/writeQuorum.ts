@@ -108,8 +108,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
   {
     ...described,
     id: 'WQ-13',
-    title:
-      'a write fails if fewer replicas than the quorum can store it, and its error names the tablet or the backend',
+    title: 'a write fails if fewer replicas than the quorum can store it',
     clauses: ['R03', 'R13'],
     basis: stated('Write quorum', 'a load fails when fewer replicas than the quorum report success', 'R03'),
     basisOfKinds: {

@@ -1,10 +1,11 @@
 import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../../engine/index.ts';
-import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { isInSuites } from '../../properties/subjects.ts';
 import { type Findings, newCauses } from '../findings.ts';
 import { isPartial, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
 import { keptIn } from './promises.ts';
 import { aboutText, allKeptText, brokenText } from './sentences.ts';
+import { subjectTitle } from './subjectTitle.ts';
 
 // The sentence with which every report of the reference's properties begins. It says what was tested and what held or
 // broke, in words that need no knowledge of the kit. Ids and counts of verdicts come after it.
@@ -68,11 +69,11 @@ function whyNoVerdict(result: CampaignResult): string {
 function testedSubjects(result: CampaignResult): readonly string[] {
   return subjectResults(result)
     .filter(({ verdict }) => verdict !== 'not checked')
-    .map(({ subject }) => subjectDefinitions[subject].title);
+    .map(({ subject }) => subjectTitle(subject, result));
 }
 
 function subjectsOf(property: PropertyResult, result: CampaignResult): readonly string[] {
   return subjectResults(result)
     .filter(({ subject, verdict }) => verdict !== 'not checked' && isInSuites(property, [subject]))
-    .map(({ subject }) => subjectDefinitions[subject].title);
+    .map(({ subject }) => subjectTitle(subject, result));
 }

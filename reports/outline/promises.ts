@@ -2,6 +2,7 @@ import { type CampaignResult, type PropertyResult, subjectResults } from '../../
 import { grouped } from '../../model/util/lists.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
 import { capitalized, counted } from '../text.ts';
+import { subjectTitle } from './subjectTitle.ts';
 
 // What reports list under "Promises kept" and "Not checked". A promise is a property, named by its title.
 
@@ -44,14 +45,19 @@ export function keptGroups(result: Judged): readonly PromiseGroup[] {
   return [...subjects, 'other' as const].flatMap((subject) => {
     const members = bySubject.get(subject);
     if (members === undefined) return [];
-    const heading = subject === 'other' ? 'Other promises' : capitalized(subjectDefinitions[subject].title);
+    const heading = subject === 'other' ? 'Other promises' : capitalized(subjectTitle(subject, result));
     return [{ heading, promises: members.map(listedAsKept) }];
   });
 }
 
-function listedAsKept({ id, title, exercised, notes }: PropertyResult): ListedPromise {
-  const note = notes === undefined ? '' : '; see the notes';
-  return { id, title, detail: `checked ${counted(exercised, 'time')}${note}` };
+/** The title of a promise that held. A title may also describe a habit of StarRocks, which a system with a note does not have. */
+export function keptTitle({ title, notes = [] }: PropertyResult): string {
+  const kinds = [...new Set(notes.map(({ kind }) => `"${kind}"`))];
+  return kinds.length === 0 ? title : `${title}, apart from the note ${kinds.join(' and ')}`;
+}
+
+function listedAsKept(property: PropertyResult): ListedPromise {
+  return { id: property.id, title: keptTitle(property), detail: `checked ${counted(property.exercised, 'time')}` };
 }
 
 /** The properties of the run that have neither passed nor failed. */

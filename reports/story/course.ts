@@ -10,7 +10,7 @@ import { bearsOn, type Topic } from './relevance.ts';
 /** How a scenario went on the target and on the reference. */
 export interface Course {
   readonly seen: Witness;
-  /** The same steps on the reference. Where time passed by itself they tell nothing, and this is `seen` itself. */
+  /** The same steps on the reference. Where time passed by itself, or replicas lie elsewhere, they tell nothing, and this is `seen` itself. */
   readonly expected: Witness;
   readonly frames: readonly ComparedFrame[];
   /** The first frame in which the two differ in something that bears on the finding. */
@@ -29,9 +29,23 @@ export interface ComparedFrame extends Frame {
  */
 export function courseOf(seen: Witness, profile: Profile, topic: Topic): Course {
   if (seen.timeline?.isRealTime) return comparedWith(seen, seen, topic);
-  return onReference(seen, profile)
+  const closest = onReference(seen, profile)
     .map((expected) => comparedWith(expected, seen, topic))
     .reduce((best, other) => (agreesLonger(other, best) ? other : best));
+  return partsByPlacement(closest) ? comparedWith(seen, seen, topic) : closest;
+}
+
+/**
+ * Whether the target has only put the replicas of a new table elsewhere. That is its right, and from then on the two cannot be compared.
+ * In the last step, the placement is itself what the finding is about.
+ */
+function partsByPlacement({ seen, frames, parting }: Course): boolean {
+  if (parting === undefined || parting === frames.at(-1)) return false;
+  if (seen.scenario.commands[parting.step - 1]?.do !== 'createTable') return false;
+  const replicas = parting.comparisons.filter(({ subject }) => subject === 'replica');
+  const lacking = replicas.filter((row) => row.seen === undefined);
+  const extra = replicas.filter((row) => row.expected === undefined);
+  return lacking.length > 0 && lacking.length === extra.length;
 }
 
 function agreesLonger({ parting: one }: Course, { parting: other }: Course): boolean {

@@ -27,6 +27,7 @@ const table: readonly (readonly [ids: string, ...Proving[]])[] = [
   ['WQ-14 WQ-15', answer, ['table', 'WriteQuorum']],
   ['DU-3', backend, ['disk', 'State'], replica],
   ['CL SC CK LB-8 LB-13 LB-14 LB-18 LB-21', replica, task],
+  ['CL-1', ['replica', 'NewReplicaId'], task],
   ['SC-1 CK-2 CK-11 SC-6 SC-7 SC-23', task, ['tablet', 'ScheduledWithoutTask']],
   ['SC-8', ['task', 'State', 'Error']],
   ['SC-9', ['task', 'State', 'Timeout']],

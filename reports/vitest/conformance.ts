@@ -67,8 +67,9 @@ function declareSuite(
     for (const { id, level, title } of declared) {
       const tagged = tags === true ? { tags: [level, suite] } : {};
       // Trying again would only ask the same campaign.
-      test(`${id} (${level}): ${title}`, { retry: 0, ...tagged }, ({ skip }) => {
+      test(`${id} (${level}): ${title}`, { retry: 0, ...tagged }, async ({ annotate, skip }) => {
         const ending = endingOf(id, judged());
+        if (ending.kind === 'note') await annotate(ending.why);
         if (ending.kind === 'skip') skip(ending.why);
         if (ending.kind === 'fail') throw new Violation(ending.why);
       });

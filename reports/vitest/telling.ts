@@ -10,7 +10,7 @@ import { warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
 
 /** How a property ended, as a test says it. */
-export type Ending = { readonly kind: 'pass' } | { readonly kind: 'skip' | 'fail'; readonly why: string };
+export type Ending = { readonly kind: 'pass' } | { readonly kind: 'note' | 'skip' | 'fail'; readonly why: string };
 
 /**
  * How the test of a property ends: what the system cannot do is skipped, and so is what is known. A failure fails, and so does a
@@ -41,9 +41,9 @@ export function endingOf(id: string, judged: Findings): Ending {
   switch (property.verdict) {
     case 'pass':
       if (property.unconfirmed === true) return { kind: 'skip', why: `unconfirmed: ${plain(property.reason ?? '')}` };
-      return property.notes === undefined
-        ? { kind: 'pass' }
-        : { kind: 'skip', why: noteLines({ properties: [property] }).join('\n') };
+      if (property.notes === undefined) return { kind: 'pass' };
+      // A note takes nothing from a promise of the documentation. A property that is only about a habit has not held, though.
+      return { kind: isConvention(id) ? 'skip' : 'note', why: noteLines({ properties: [property] }).join('\n') };
     case 'fail':
       return { kind: 'fail', why: failuresOf(id, judged) };
     case 'unknown':

@@ -6,6 +6,8 @@ import type { Alias } from './types.ts';
 /** The names of a target's ids. They are remembered, because rows may still refer to what is gone. */
 export class Aliases {
   readonly #known = new Map<string, Alias>();
+  /** The id of the first replica that each tablet had on each backend. */
+  readonly #firstReplicas = new Map<string, string>();
   readonly #counts = { job: 0, snapshot: 0 };
 
   get all(): readonly Alias[] {
@@ -15,6 +17,11 @@ export class Aliases {
   /** The id itself where it has no name. */
   of(noun: Alias['noun'], id: string): string {
     return this.#known.get(`${noun} ${id}`)?.name ?? id;
+  }
+
+  /** Whether another replica of the same tablet lay on the backend before. Both have the same name. */
+  isSuccessor(replicaId: string): boolean {
+    return (this.#firstReplicas.get(this.of('replica', replicaId)) ?? replicaId) !== replicaId;
   }
 
   /** Names everything that is new in an observation. */
@@ -29,8 +36,11 @@ export class Aliases {
     )) {
       const name = `${table}.${partition}[${bucket}]`;
       this.#add('tablet', tabletId, name);
-      for (const row of replicas)
-        this.#add('replica', row.ReplicaId, `${name} on ${this.of('backend', row.BackendId)}`);
+      for (const { ReplicaId, BackendId } of replicas) {
+        const place = `${name} on ${this.of('backend', BackendId)}`;
+        this.#add('replica', ReplicaId, place);
+        if (!this.#firstReplicas.has(place)) this.#firstReplicas.set(place, ReplicaId);
+      }
     }
     if (sharedData !== undefined) this.#learnJobs(sharedData);
   }

@@ -70,6 +70,7 @@ function replicaRow(replica: ReplicaStatusRow, names: Aliases): Row {
     State,
     LastFailedVersion: LastFailedVersion < 0 ? undefined : LastFailedVersion,
     IsBad: IsBad === 'true' || undefined,
+    NewReplicaId: names.isSuccessor(replica.ReplicaId) || undefined,
   });
 }
 

@@ -1,5 +1,13 @@
-import { addBackend, noBalance, query, resumeBalance, switched, wait } from '../../../model/commands/script.ts';
-import { plainCluster } from '../../../model/plainCluster.ts';
+import {
+  addBackend,
+  createTable,
+  noBalance,
+  query,
+  resumeBalance,
+  switched,
+  wait,
+} from '../../../model/commands/script.ts';
+import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts';
 import { STATISTICS_MS } from '../scripts/goals/script.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
@@ -39,6 +47,14 @@ const givenUp: Goal = {
   decides: ['LB-8'],
   exposes: [],
   // Whether clones time out is no main promise.
+  isOptional: true,
+};
+
+const otherMedium: Goal = {
+  situation: 'moves are picked while the emptiest backend has another storage medium than the fullest',
+  decides: ['LB-10'],
+  exposes: [],
+  // A system need not tell media apart.
   isOptional: true,
 };
 
@@ -195,6 +211,21 @@ function* hangingMove(attempt: Attempt): Script {
   yield* awaitFinishedMove(attempt);
 }
 
+/**
+ * Two backends with an SSD have the most replicas, and an added one with an HDD has none. Each tablet has one replica, so that a move
+ * can only relieve the backend that it reads from, and a wrong one is a violation and no mere note.
+ */
+function* mixedMedia(attempt: Attempt): Script {
+  yield* create(attempt, { replicationNum: 1, buckets: 3 });
+  // A system without media may refuse this table.
+  yield createTable({ table: 't2', replicationNum: 1, buckets: 24, medium: 'SSD' });
+  yield* carryOut(attempt, addBackend('b4'));
+  const withinMedium = attempt.watchChecks('LB-15');
+  if (!(yield* awaitMove(attempt, () => hasMoveBegun(attempt)))) return;
+  yield* followMoves(attempt, () => undefined);
+  attempt.conclude(otherMedium, withinMedium());
+}
+
 /** The fixed scenarios of balancing. */
 export const balancingScenarios: readonly FixedScenario[] = [
   {
@@ -224,5 +255,18 @@ export const balancingScenarios: readonly FixedScenario[] = [
     needs: () => ['createTable', 'advance', 'addBackend', 'stallClones'],
     isAdditional: true,
     script: hangingMove,
+  },
+  {
+    name: 'backends have different storage media',
+    goals: [otherMedium],
+    topology: {
+      backends: (['HDD', 'SSD', 'SSD'] as const).map((medium, nth) => ({
+        name: `b${nth + 1}`,
+        disks: [{ ...plainDisk, medium }],
+      })),
+    },
+    needs: () => ['createTable', 'advance', 'addBackend', 'virtualTime'],
+    isAdditional: true,
+    script: mixedMedia,
   },
 ];

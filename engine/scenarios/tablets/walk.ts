@@ -6,6 +6,7 @@ import type { Command } from '../../../model/scenario.ts';
 import type { Random } from '../random.ts';
 import { type Drawn, follow } from '../walking/course.ts';
 import type { Plan, PlanOptions } from '../walking/plan.ts';
+import { overfills } from './overfilling.ts';
 import { settling } from './settling.ts';
 
 /**
@@ -24,6 +25,7 @@ export function walkTablets(
     start: initialState(profile, plan.topology),
     step: step.bind(undefined, referenceRules),
     runs: tabletRuns,
+    isImpossible: overfills,
   };
   return follow(
     plan,

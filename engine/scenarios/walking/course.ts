@@ -13,6 +13,8 @@ export interface Machine<State, Result extends { readonly state: State }> {
   readonly start: State;
   readonly step: (state: State, command: Command, choose: (count: number) => number) => Result;
   readonly runs: Recall<State, Result>;
+  /** Whether no real system could take this step, although the model does. */
+  readonly isImpossible?: (command: Command, before: State, after: State) => boolean;
 }
 
 /** A scenario that is being drawn. */
@@ -28,7 +30,7 @@ export type Drawn = Pick<Scenario, 'topology' | 'commands' | 'choices'>;
 
 /**
  * Follows a plan through a model: each command is drawn among those that are enabled in the state that the earlier ones have
- * led to. What the target would not carry out is left out.
+ * led to. What the target would not carry out, or no system could, is left out.
  *
  * @param settle takes the commands that end the scenario, when the plan has such an end.
  * @param isOver whether no command makes sense any more.
@@ -36,7 +38,7 @@ export type Drawn = Pick<Scenario, 'topology' | 'commands' | 'choices'>;
 export function follow<State, Result extends { readonly state: State }>(
   plan: Plan<State>,
   options: PlanOptions,
-  { start, step, runs }: Machine<State, Result>,
+  { start, step, runs, isImpossible }: Machine<State, Result>,
   random: Random,
   settle: (course: Course<State>) => void,
   isOver: (state: State) => boolean = () => false,
@@ -53,6 +55,7 @@ export function follow<State, Result extends { readonly state: State }>(
       if (!carriesOut(options, command)) return;
       const taken: number[] = [];
       const result = step(course.state, command, (count) => recorded(taken, random.below(count)));
+      if (isImpossible?.(command, course.state, result.state)) return;
       course.state = result.state;
       commands.push(command);
       choices.push(taken);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
-import { asAsync } from '../../../adapters/testing/doubles.ts';
+import { asAsync, overriding } from '../../../adapters/testing/doubles.ts';
 import { sampled } from '../../../adapters/testing/effort.ts';
 import { soundVariants, variedAdapter } from '../../../adapters/variants/catalog.ts';
 import {
@@ -55,6 +55,21 @@ test('rows that come back with a crashed backend are not lost, and are when that
     level: 'lost for good',
     symptoms: expect.arrayContaining(['no replica of t1.p1[0] can give the rows of l1']),
   });
+});
+
+test('a gap that comes briefly in each interval is not stuck, although the scenario ends within it', async () => {
+  const interval = profile.snapshotIntervalMs;
+  const adapter = overriding(memoryAdapter(profile), (session) => ({
+    observe: () => {
+      const seen = session.observe();
+      const isInGap = seen.sharedData !== undefined && seen.nowMs % interval === 0;
+      return isInGap ? { ...seen, sharedData: { ...seen.sharedData, snapshots: [] } } : seen;
+    },
+  }));
+  const commands: Command[] = [{ do: 'enableSnapshots' }, wait(2 * interval)];
+  const harm = await measureHarm(adapter, { ...caseOf('one-job-and-no-more'), commands, choices: [] }, profile);
+  expect(harm?.level).toBe('healed');
+  expect(harm?.waitedSeconds).toBeGreaterThan((9 * interval) / 1000);
 });
 
 test.each([

@@ -22,6 +22,8 @@ import { tabletInquiry } from './tablets.ts';
 
 /** Nothing is called stuck or lost before it has had twenty more minutes, and twice the time that a correct system needs. */
 const PATIENCE_MS = 1_200_000;
+/** This part of a recovery is no multiple of any usual interval. */
+const OFF_BEAT = 0.137;
 /** So many symptoms stay with a finding. */
 const MOST_SYMPTOMS = 4;
 
@@ -125,7 +127,13 @@ async function harmOfRecovery(
   const after = (...waitsMs: readonly number[]) =>
     harmAfter(adapter, profile, { ...continued(adapter, scenario, waitsMs), incident }, waitsMs);
   const soon = await after(usualMs);
-  return soon === undefined || soon.level === 'healed' ? soon : after(usualMs, Math.max(PATIENCE_MS, 2 * usualMs));
+  if (soon === undefined || soon.level === 'healed') return soon;
+  const patienceMs = Math.max(PATIENCE_MS, 2 * usualMs);
+  const late = await after(usualMs, patienceMs);
+  if (late?.level !== 'stuck' || adapter.stepping !== undefined) return late;
+  // Both waits are multiples of the system's intervals, so a brief gap that comes with each interval is met by both.
+  const offBeat = await after(usualMs, patienceMs + OFF_BEAT * usualMs);
+  return offBeat?.level === 'healed' ? offBeat : late;
 }
 
 /** How long the target may need to recover from a scenario, by what it promises or by what its release does. */
