@@ -150,7 +150,9 @@ function changesIn({ changes, result }: CaseRecord): Changes | undefined {
   );
   const proposed = distinctBy([...(changes?.proposed ?? []), ...repairs], ({ what }) => what);
   const remarks = changes?.remarks ?? [];
-  return proposed.length + remarks.length === 0 ? undefined : { ...changes, proposed, remarks };
+  // A stored shard may have a file of untried changes, which nobody must merge.
+  const file = proposed.some(({ isTried }) => isTried) ? changes?.file : undefined;
+  return proposed.length + remarks.length === 0 ? undefined : { ...changes, proposed, remarks, file };
 }
 
 /**

@@ -209,9 +209,13 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
     (each) => !migration.proposals.includes(each),
   );
   const proposals = [...migration.proposals, ...untried];
+  const how = needsSteps(migration) ? ', by the steps below' : '';
   const rest = open.filter((harm) => untriedFor(harm).length === 0);
   return {
-    proposed: proposals.map((each) => ({ what: instructionFor(site, each), isTried: !untried.includes(each) })),
+    proposed: [
+      ...migration.proposals.map((each) => ({ what: `${instructionFor(site, each)}${how}`, isTried: true })),
+      ...untried.map((each) => ({ what: instructionFor(site, each), isTried: false })),
+    ],
     trial,
     remarks: [
       ...(problem === undefined ? [] : [remarkOnRehearsal(outcome, problem)]),

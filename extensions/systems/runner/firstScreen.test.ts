@@ -133,3 +133,10 @@ test('the changes stand above a table that would push them off the first screen'
     [true, true],
   ]);
 });
+
+test('a stored file of untried changes is not offered', () => {
+  const file = { name: 'safer.yaml', text: 'services: {}' };
+  const fileWith = (isTried: boolean) =>
+    reportOf({ ...lossy, changes: { proposed: [{ what: 'sync', isTried }], remarks: [], file } }).changes?.file;
+  expect([fileWith(false), fileWith(true)]).toEqual([undefined, file]);
+});
