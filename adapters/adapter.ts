@@ -154,6 +154,8 @@ interface Described {
   readonly isSound?: boolean;
   /** Its clock is virtual and its steps cost far more than the reference's, so it pays to choose each scenario among several. */
   readonly isSteered?: boolean;
+  /** Its runs are calls within this process, on a virtual clock, so that shrinking can afford many of them. */
+  readonly isInProcess?: boolean;
   /** It gets the scenarios of a stepped system, although it is none. */
   readonly isDense?: boolean;
   /** It runs in real time, and a campaign begins with a few scenarios that check the core promises as a client sees them. */
@@ -166,12 +168,16 @@ interface Described {
   readonly followsTiming?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;
+  /** Says when the run must be over, as `performance.now()` counts. A call that is stuck by then ends with a `TargetError`. */
+  readonly endBy?: (endMs: number) => void;
 }
 
 export interface SyncAdapter extends Described {
   readonly mode: 'sync';
   open(topology: Topology, commands?: readonly Command[], batch?: Batch): SyncSession;
   law(call: LawCall): unknown;
+  /** Runs one scenario, and rejects with a `Breakdown` if the user's code loops for ever in it or leaves a rejection unhandled. */
+  guard?(run: () => void): Promise<void>;
 }
 
 export interface AsyncAdapter extends Described {

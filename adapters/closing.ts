@@ -1,7 +1,8 @@
 /** Time limits for closing, so that a `close` that never returns cannot keep a verdict from its caller. */
 
 const VARIABLE = 'TABLETPROOF_CLOSE_TIMEOUT_MS';
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
+/** A timer that is set for longer fires at once. */
+export const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /** For code of the user's. */
 export const USER_CLOSE_MS = 8_000;

@@ -13,7 +13,7 @@ export const compilerFlags: readonly string[] = [
   '--no-parallel-scavenge',
 ];
 
-/** Sets them for all threads of this process. Only programs call this: a library has no business doing so. */
+/** Sets them for all threads of this process. Only programs and `conformance` call this: a library has no business doing so. */
 export function tuneCompiler(): void {
   for (const flag of compilerFlags) setFlagsFromString(flag);
 }

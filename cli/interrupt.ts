@@ -15,11 +15,10 @@ export function isInterrupted(): boolean {
  * work never lets go of the thread, they could not run and would only keep the signal from ending the process.
  *
  * @param bye called once; the process ends with 130 when it has settled, or at the next Ctrl-C.
- * @param target its name. A system behind `module:` may loop for ever in this thread, so `SIGTERM` must still kill that.
  * @returns takes the handlers away again.
  */
-export function onInterrupt(bye: () => Promise<void>, target = ''): () => void {
-  const signals = target.startsWith('module:') ? (['SIGINT'] as const) : (['SIGINT', 'SIGTERM'] as const);
+export function onInterrupt(bye: () => Promise<void>): () => void {
+  const signals = ['SIGINT', 'SIGTERM'] as const;
   const exit = (): void => process.exit(exits.interrupted);
   let leaving: Promise<void> | undefined;
   const leave = (signal: NodeJS.Signals): void => {
@@ -43,14 +42,13 @@ export function onInterrupt(bye: () => Promise<void>, target = ''): () => void {
  */
 export async function closedOnInterrupt<Open extends { close(): Promise<void> }>(
   opening: Promise<Open>,
-  target?: string,
 ): Promise<Open> {
   let closing: Promise<void> | undefined;
   const close = (): Promise<void> => {
     closing ??= opening.then((opened) => opened.close());
     return closing;
   };
-  const calm = onInterrupt(close, target);
+  const calm = onInterrupt(close);
   opening.catch(calm);
   return { ...(await opening), close: () => close().finally(calm) };
 }

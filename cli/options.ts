@@ -26,8 +26,8 @@ export type DrawOptions = {
   readonly runs: number;
   readonly length: number;
   readonly seed: number;
-  /** Executions that shrinking one counterexample may cost. */
-  readonly shrink: number;
+  /** Executions that shrinking one counterexample may cost; absent where the target decides. */
+  readonly shrink?: number | undefined;
 };
 
 /** The profile when it has a default. */
@@ -112,9 +112,8 @@ export function withDrawing(command: Command, runs: number = campaignDefaults.ru
     )
     .option(
       '--shrink <n>',
-      'most executions spent on shrinking one failure; remote targets default to 250',
+      'most executions spent on shrinking one failure (default: 5000; 250 for remote targets)',
       integerValue('--shrink', 0, MOST),
-      campaignDefaults.shrinkExecutions,
     );
 }
 

@@ -1,4 +1,5 @@
 import { type Mutant, mutants } from '../adapters/mutants/catalog.ts';
+import { campaignDefaults } from '../engine/index.ts';
 import type { MutantReport } from '../engine/selfCheck/mutation.ts';
 import { shortestInCorpus } from '../fixtures/corpus.ts';
 import { properties, propertiesOf } from '../properties/catalog.ts';
@@ -48,7 +49,7 @@ const FAULTS_OF_A_THREAD = 10;
 
 /** Plants faults, each by itself, and shows how far that has come. */
 export async function plant(chosen: readonly Mutant[], options: PlantOptions, { stderr }: Io): Promise<MutantReport> {
-  const { profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const { profile, seed, runs, length, shrink: shrinkExecutions = campaignDefaults.shrinkExecutions } = options;
   const { stopsAtShortestKnown = false, withCorePromises = false } = options;
   const search = options.shortest === true ? { shortestStates: SHORTEST_STATES } : {};
   const suites = suitesFor(chosen, options.suite);

@@ -180,9 +180,7 @@ async function replayAsItIs(
   place: Place,
 ): Promise<Replayed> {
   const opening = openFor(replayable, profile, options, place);
-  const { adapter, redact, close } = await (place.terminal === undefined
-    ? opening
-    : closedOnInterrupt(opening, options.target));
+  const { adapter, redact, close } = await (place.terminal === undefined ? opening : closedOnInterrupt(opening));
   let evidence: Evidence | undefined;
   const follow = (seen: Evidence): void => {
     evidence = seen;

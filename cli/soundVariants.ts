@@ -1,4 +1,5 @@
 import { type SoundVariant, soundVariants } from '../adapters/variants/catalog.ts';
+import { campaignDefaults } from '../engine/index.ts';
 import { groupsOf, type SoundnessResult } from '../engine/selfCheck/soundness.ts';
 import { alignedTable } from '../reports/formats/alignedTable.ts';
 import { plain } from '../reports/text.ts';
@@ -25,7 +26,14 @@ export async function judgeVariants(
   context: Context,
 ): Promise<number> {
   const progress = progressLine(context.stderr);
-  const { suite: suites, profile, seed, runs, length, shrink: shrinkExecutions } = options;
+  const {
+    suite: suites,
+    profile,
+    seed,
+    runs,
+    length,
+    shrink: shrinkExecutions = campaignDefaults.shrinkExecutions,
+  } = options;
   const groups = groupsOf(chosenVariants(names), COMBINATIONS, seed).map((group) => group.map(({ name }) => name));
   const results = await mapInThreads(
     threadCount(options, groups.length),

@@ -1,7 +1,10 @@
 /** The entry point `tabletproof/vitest`. */
 
+import { isMainThread } from 'node:worker_threads';
+import { campaignDefaults } from '../engine/index.ts';
 import { declareConformance } from '../reports/vitest/conformance.ts';
 import type { ConformanceSettings } from '../reports/vitest/options.ts';
+import { tuneCompiler, tuneForShortRun } from './compiling.ts';
 import { runCampaign } from './runCampaign.ts';
 
 export { type ComparisonSettings, comparison } from '../extensions/compare/vitest/comparison.ts';
@@ -14,5 +17,10 @@ export type { ConformanceOptions, ConformanceSettings } from '../reports/vitest/
  * @param options what is judged and how thoroughly; the in-memory reference when absent.
  */
 export function conformance(options: ConformanceSettings = {}): void {
-  declareConformance(options, runCampaign);
+  declareConformance(options, (campaign) => {
+    // By default vitest gives each test file a process, in which compiling would take as long as the campaign itself.
+    if (isMainThread) tuneCompiler();
+    if (isMainThread && campaign.runs <= campaignDefaults.runs) tuneForShortRun();
+    return runCampaign(campaign);
+  });
 }

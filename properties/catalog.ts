@@ -1,3 +1,4 @@
+import { noBreakdown } from './breakdown.ts';
 import { incidentProperties } from './incidents.ts';
 import { operationsProperties, type SessionCheck, tabletSessionChecks } from './operations/index.ts';
 import { isAboutSharedData, isSafety, type Property, type Suite } from './questions/index.ts';
@@ -14,8 +15,8 @@ export const properties: readonly Property[] = [
   ...restoreProperties,
 ];
 
-/** Those, and the ones that need a target which is watched from inside. */
-export const allProperties: readonly Property[] = [...properties, ...incidentProperties];
+/** Those, the ones that need a target which is watched from inside, and the one about breakdowns. */
+export const allProperties: readonly Property[] = [...properties, ...incidentProperties, noBreakdown];
 
 /** The properties of some suites. */
 export function propertiesOf(wanted: readonly Suite[]): readonly Property[] {

@@ -1,5 +1,6 @@
 import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../engine/index.ts';
 import { grouped } from '../model/util/lists.ts';
+import { isBreakdown } from '../properties/breakdown.ts';
 import { checkOf } from '../properties/incidents.ts';
 import { noteLines } from './basis.ts';
 import { type FiledStory, type Findings, newCauses } from './findings.ts';
@@ -118,7 +119,7 @@ function rules({ result: { properties }, stories }: Findings): RuleView[] {
       title: promise,
       help: { url, text: `The documentation of StarRocks promises this under "${heading}": ${url}` },
     })),
-    ...properties.filter(({ id }) => checkOf({ property: id }) !== undefined),
+    ...properties.filter(({ id }) => checkOf({ property: id }) !== undefined || isBreakdown({ property: id })),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { Counterexample, TraceStep, Witness } from '../engine/index.ts';
 import type { BackendSpec, Topology } from '../model/scenario.ts';
 import type { SharedDataSpec } from '../model/snapshot/commands.ts';
+import { bytesText } from '../model/util/words.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
 import { eventsByStep, type Weigh } from './story/events.ts';
@@ -55,9 +56,8 @@ export function topologyLine({ backends, sharedData }: Topology, { text }: Style
 
 /** A disk that begins fuller than the others is often why anything moves. */
 function diskText({ medium, usedBytes = 0, totalBytes }: BackendSpec['disks'][number]): string {
-  return usedBytes === 0 || totalBytes === 0
-    ? medium
-    : `${medium} ${Math.round((100 * usedBytes) / totalBytes)} % full`;
+  const disk = `${bytesText(totalBytes)} ${medium}`;
+  return usedBytes === 0 || totalBytes === 0 ? disk : `${disk} ${Math.round((100 * usedBytes) / totalBytes)} % full`;
 }
 
 /** The first volume is the default one, the first FE the leader. */

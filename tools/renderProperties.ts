@@ -1,3 +1,4 @@
+import { noBreakdown } from '../properties/breakdown.ts';
 import { properties } from '../properties/catalog.ts';
 import { incidentProperties } from '../properties/incidents.ts';
 import { type Basis, type Property, suites } from '../properties/questions/index.ts';
@@ -35,6 +36,9 @@ export function renderProperties(): string {
       `## The suite ${suite}`,
       markdownTable(head, properties.filter((each) => each.suite === suite).map(row)),
     ]),
+    '## In your own code',
+    'The kit checks this property on every `module:` and `stdio:` target, whatever you select. A report lists it only when it fails.',
+    markdownTable(head.slice(0, -1), [row(noBreakdown).slice(0, -1)]),
     '## Inside a simulated frontend',
     'These properties do not depend on the reference model. The kit checks them whatever suite you choose, but only on a simulated StarRocks frontend.',
     markdownTable(

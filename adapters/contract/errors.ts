@@ -1,3 +1,5 @@
+import type { Stack } from './inspection.ts';
+
 /** Why a conversation with a target ended without an answer that can be judged. */
 export type TargetFault = 'unreachable' | 'refusedLogin' | 'disconnected' | 'timeout' | 'nonsense' | 'unable';
 
@@ -35,3 +37,19 @@ export class UnreliableError extends TargetError {
 
 /** The simulated clock knows that a call can never return, since nothing is left that could wake it. */
 export class NoAnswer extends Error {}
+
+/**
+ * The system's own code has thrown, has died, or does not return. During a command that is a finding, which the engine records.
+ * Anywhere else, such as in `open`, it ends the run as every `TargetError` does.
+ */
+export class Breakdown extends TargetError {
+  /** The same for every instance of one bug: it has no ids, times or line numbers. */
+  readonly kind: string;
+  readonly stacks: readonly Stack[];
+
+  constructor(kind: string, message: string, stacks: readonly Stack[] = []) {
+    super('unable', message);
+    this.kind = kind;
+    this.stacks = stacks;
+  }
+}

@@ -10,14 +10,19 @@ import {
 } from '../adapter.ts';
 import { closeInTime, USER_CLOSE_MS } from '../closing.ts';
 import { withSleep } from '../sleeping.ts';
+import { thrownBy } from './blame.ts';
+import { Calls, limitsMs } from './calls.ts';
 import { SessionCloser } from './sessionCloser.ts';
+import { nextTurn, StrayErrors } from './strayErrors.ts';
 
 /**
- * An adapter whose code is the user's own: what it throws, and what it answers in a wrong form, is a fault of the target and
- * no defect of the kit.
+ * An adapter whose code is the user's own. What that code throws, leaves unhandled or never answers is a `Breakdown`, and an answer in
+ * a wrong form is a `TargetError`. Neither is a defect of the kit.
  */
 export function withUserCode(adapter: Adapter): Adapter {
-  return withSleep(adapter.mode === 'sync' ? syncAdapter(adapter) : asyncAdapter(adapter));
+  if (adapter.mode === 'async') return withSleep(asyncAdapter(adapter));
+  const wrapped = withSleep(syncAdapter(adapter));
+  return wrapped.mode === 'async' ? asyncAdapter(wrapped) : wrapped;
 }
 
 /** What the adapter says of itself; read field by field, because it may be an object of a class. */
@@ -48,73 +53,117 @@ function described({
 }
 
 function syncAdapter(adapter: SyncAdapter): SyncAdapter {
+  const calls = callsOf(adapter);
   return {
     mode: 'sync',
     ...described(adapter),
-    open: (topology) => syncSession(called('open', () => adapter.open(topology))),
-    law: (call) => called(`law ${call.law}`, () => adapter.law(call)),
+    open: (topology) => {
+      // A run outside `guard` only repeats an earlier one, and its stray errors must not end the process.
+      void new StrayErrors().end();
+      return syncSession(
+        calls.makeAtOnce('open', () => adapter.open(topology)),
+        calls,
+      );
+    },
+    law: (call) => calls.makeAtOnce(`law ${call.law}`, () => adapter.law(call)),
+    guard: (run) => guarded(run, calls),
+    endBy: (endMs) => calls.endBy(endMs),
   };
 }
 
-function syncSession(session: SyncSession): SyncSession {
+/** A stepped system computes in a process of its own, for as long as a wait needs. */
+function callsOf({ capabilities, stepping }: Adapter): Calls {
+  return new Calls(capabilities.has('virtualTime') && stepping === undefined ? limitsMs.virtual : limitsMs.real);
+}
+
+async function guarded(run: () => void, calls: Calls): Promise<void> {
+  // What earlier runs have left behind is not the doing of this one.
+  await nextTurn();
+  const strays = new StrayErrors();
+  try {
+    await calls.around(run);
+    await strays.expectNone();
+  } finally {
+    await strays.end();
+  }
+}
+
+function syncSession(session: SyncSession, calls: Calls): SyncSession {
   return {
-    apply: (command, choices) => ended(called(`apply ${command.do}`, () => session.apply(command, choices))),
-    observe: () => observed(called('observe', () => session.observe())),
+    apply: (command, choices) => ended(calls.makeAtOnce(`apply ${command.do}`, () => session.apply(command, choices))),
+    observe: () => observed(calls.makeAtOnce('observe', () => session.observe())),
   };
 }
 
 function asyncAdapter(adapter: AsyncAdapter): AsyncAdapter {
-  const closer = new SessionCloser(adapter.capabilities.has('virtualTime'));
+  const isRealTime = !adapter.capabilities.has('virtualTime');
+  const closer = new SessionCloser(!isRealTime);
+  const calls = callsOf(adapter);
   return {
     mode: 'async',
     ...described(adapter),
-    open: async (topology, commands) =>
-      asyncSession(await awaited('open', () => adapter.open(topology, commands)), closer),
-    law: (call) => awaited(`law ${call.law}`, () => adapter.law(call)),
+    isInProcess: !isRealTime,
+    open: async (topology, commands) => {
+      // The error may have been the end of the very work that a call waits for.
+      const strays = new StrayErrors((error) => calls.abandon(error));
+      try {
+        // A system on a virtual clock may have servers to start, too.
+        const session = await calls.make('open', () => adapter.open(topology, commands), { extraMs: limitsMs.real });
+        return asyncSession(session, { calls, strays, closer, isRealTime });
+      } catch (error) {
+        await strays.end();
+        throw error;
+      }
+    },
+    law: (call) => calls.make(`law ${call.law}`, () => adapter.law(call)),
+    endBy: (endMs) => calls.endBy(endMs),
     close: async () => {
-      const closing = awaited('close', () => adapter.close());
-      await closeInTime('the adapter', closing, USER_CLOSE_MS);
+      await closeInTime(
+        'the adapter',
+        closing(() => adapter.close()),
+        USER_CLOSE_MS,
+      );
     },
   };
 }
 
-function asyncSession(session: AsyncSession, closer: SessionCloser): AsyncSession {
+/** What watches over one session. */
+interface Watch {
+  readonly calls: Calls;
+  readonly strays: StrayErrors;
+  readonly closer: SessionCloser;
+  readonly isRealTime: boolean;
+}
+
+function asyncSession(session: AsyncSession, { calls, strays, closer, isRealTime }: Watch): AsyncSession {
   return {
-    prepare: (command) => awaited(`prepare ${command.do}`, async () => session.prepare?.(command)),
-    apply: async (command, choices) =>
-      ended(await awaited(`apply ${command.do}`, () => session.apply(command, choices))),
+    prepare: (command) => calls.make(`prepare ${command.do}`, () => session.prepare?.(command)),
+    apply: async (command, choices) => {
+      const waitMs = isRealTime && command.do === 'advance' ? 1000 * command.seconds : 0;
+      return ended(await calls.make(`apply ${command.do}`, () => session.apply(command, choices), { waitMs }));
+    },
     observe: async () => {
-      const observation = await awaited('observe', () => session.observe());
+      await strays.expectNone();
+      const observation = await calls.make('observe', () => session.observe());
       closer.expectNoOverlap();
       return observed(observation);
     },
-    hits: () => awaited('hits', async () => session.hits?.()),
-    confirm: (findings) => awaited('confirm', async () => session.confirm?.(findings)),
-    close: () => closer.waitFor(awaited('close', () => session.close())),
+    hits: () => calls.make('hits', () => session.hits?.()),
+    confirm: async (findings) => {
+      await strays.expectNone();
+      await calls.make('confirm', () => session.confirm?.(findings));
+    },
+    close: () => closer.waitFor(closing(() => session.close())).finally(() => strays.end()),
   };
 }
 
-function called<T>(name: string, call: () => T): T {
+/** Closing has time limits of its own. */
+async function closing(close: () => Promise<void>): Promise<void> {
   try {
-    return call();
+    await close();
   } catch (error) {
-    throw thrown(name, error);
+    throw thrownBy('close', error);
   }
-}
-
-async function awaited<T>(name: string, call: () => Promise<T>): Promise<T> {
-  try {
-    return await call();
-  } catch (error) {
-    throw thrown(name, error);
-  }
-}
-
-function thrown(name: string, error: unknown): TargetError {
-  if (error instanceof TargetError) return error;
-  const [, where = ''] = error instanceof Error ? (error.stack ?? '').split(/\n\s+at /) : [];
-  const place = where === '' ? '' : `, at ${where}`;
-  return new TargetError('unable', `the adapter's ${name} threw ${String(error)}${place}`, error);
 }
 
 function ended(outcome: Outcome): Outcome {

@@ -1,7 +1,7 @@
 import { isMainThread } from 'node:worker_threads';
 import type { Profile } from '../../model/profile.ts';
 import type { Topology } from '../../model/scenario.ts';
-import type { AsyncAdapter, AsyncSession } from '../adapter.ts';
+import { type AsyncAdapter, type AsyncSession, Breakdown, TargetError } from '../adapter.ts';
 import { usableCores } from '../cores.ts';
 import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from './capabilities.ts';
@@ -36,13 +36,26 @@ const defaultTimeoutMs = 10_000;
 export async function connectProgram(argv: readonly string[], options: ProgramOptions): Promise<AsyncAdapter> {
   const { target, profile, timeoutMs = defaultTimeoutMs } = options;
   const checks = createChecks();
-  // Copies in other threads come from `--jobs`, which keeps the cores busy.
-  const program = startProgram(argv, options.env ?? process.env, isMainThread && usableCores() > 1);
-  const conversation = new Conversation(program, checks);
-  const hello = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
-  const { name, capabilities, config, takesSkew } = await conversation.ask('hello', hello, timeoutMs);
+  const start = async () => {
+    // Copies in other threads come from `--jobs`, which keeps the cores busy.
+    const program = startProgram(argv, options.env ?? process.env, isMainThread && usableCores() > 1);
+    const conversation = new Conversation(program, checks);
+    const request = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
+    return { program, conversation, hello: await conversation.ask('hello', request, timeoutMs).catch(unreachable) };
+  };
+  let current = await start();
+  const { name, capabilities, config, takesSkew } = current.hello;
   const able = capabilitiesOf(capabilities);
-  const connection = { program, conversation, timeoutMs, able, confirmed: new Set<string>() };
+  const shared = { timeoutMs, able, confirmed: new Set<string>() };
+  let endMs = Number.POSITIVE_INFINITY;
+  // Its death is a finding, and shrinking that needs it again.
+  const living = async (): Promise<Connection> => {
+    if (current.program.hasDied) {
+      current = await start();
+      current.program.endBy(endMs);
+    }
+    return { ...current, ...shared };
+  };
   return withSleep<AsyncAdapter>({
     mode: 'async',
     target: `${target} (${name})`,
@@ -50,14 +63,25 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     capabilities: able,
     isSteered: true,
     ...(takesSkew === true && { takesSkew }),
-    ...(config === undefined ? {} : { inForce: declared(program, profile, config) }),
-    open: (topology) => openSession(connection, topology),
+    ...(config === undefined ? {} : { inForce: declared(current.program, profile, config) }),
+    open: async (topology) => openSession(await living(), topology),
     law: async ({ law, args }) => {
+      const { conversation } = await living();
       const { answer } = await conversation.ask('decided', { ask: 'law', law, args }, timeoutMs);
       return answer ?? undefined;
     },
-    close: () => program.close(),
+    endBy: (ms) => {
+      // In real time a sound program takes seconds over a fault.
+      if (able.has('virtualTime')) endMs = ms;
+      current.program.endBy(endMs);
+    },
+    close: () => current.program.close(),
   });
+}
+
+/** A program that dies before it has said hello has not been reached. */
+function unreachable(error: unknown): never {
+  throw error instanceof Breakdown ? new TargetError('disconnected', error.message) : error;
 }
 
 async function openSession(connection: Connection, topology: Topology): Promise<AsyncSession> {

@@ -3,7 +3,9 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { TargetError, type TargetFault } from '../adapter.ts';
+import { Breakdown, TargetError, type TargetFault } from '../adapter.ts';
+import { LONGEST_TIMER_MS } from '../closing.ts';
+import { stacksIn } from './lastWords.ts';
 import { createLineReader } from './lines.ts';
 import { endWithUs } from './processGroups.ts';
 import { type Series, WITHHELD } from './series.ts';
@@ -23,6 +25,10 @@ export interface Program {
   exchangeAll(series: Series, timeoutMs: number): readonly Promise<string | undefined>[];
   /** Ends the program because of something that it said, and gives the error for it. */
   giveUp(fault: TargetFault, message: string): TargetError;
+  /** Whether it has ended by itself. */
+  readonly hasDied: boolean;
+  /** Gives up on a request that is stuck at this time, as `performance.now()` counts. */
+  endBy(endMs: number): void;
   /** Closes its input and waits until it has ended; one that does not is killed. */
   close(): Promise<void>;
 }
@@ -32,6 +38,8 @@ const MOST_CHARACTERS = 16 * 1024 * 1024;
 /** How much of what the program says on standard error is kept, and how many lines of it are told. */
 const KEPT_CHARACTERS = 8_000;
 const TOLD_LINES = 4;
+/** Once the time of the run is over, a request gets so long. */
+const OVERTIME_MS = 2_000;
 /** How long a program may take to end after its input has, and what it has written to arrive after its end. */
 const PATIENCE_MS = 1_000;
 const REST_MS = 200;
@@ -100,6 +108,7 @@ class RunningProgram implements Program {
   readonly #endGroup: () => void;
   readonly #ended: Promise<void>;
   #said = '';
+  #overtime: NodeJS.Timeout | undefined;
   #failure: TargetError | undefined;
   readonly #waiting: Waiting[] = [];
   #limit: { readonly timeoutMs: number; readonly timer: NodeJS.Timeout } | undefined;
@@ -117,10 +126,7 @@ class RunningProgram implements Program {
       });
       child.on('exit', (code, signal) => {
         const end = (): void => {
-          this.giveUp(
-            'disconnected',
-            `the program has ended ${signal === null ? `with exit code ${code}` : `by ${signal}`}`,
-          );
+          this.#fail(this.#death(signal === null ? `with exit code ${code}` : `by ${signal}`));
           resolve();
         };
         // What it wrote last is still on its way; who inherited its output may keep that open for ever.
@@ -154,8 +160,33 @@ class RunningProgram implements Program {
   }
 
   giveUp(fault: TargetFault, message: string): TargetError {
+    return this.#fail(new TargetError(fault, `${message}${this.#lastWords()}`));
+  }
+
+  get hasDied(): boolean {
+    return this.#failure instanceof Breakdown;
+  }
+
+  endBy(endMs: number): void {
+    clearTimeout(this.#overtime);
+    const leftMs = Math.max(0, endMs - performance.now());
+    if (leftMs > LONGEST_TIMER_MS) return;
+    const look = (before: Waiting | undefined): void => {
+      const [waiting] = this.#waiting;
+      if (waiting !== undefined && waiting === before)
+        this.giveUp('timeout', `the time is over, and the program has not answered ${waiting.request.slice(0, 200)}`);
+      else if (this.#failure === undefined) this.#overtime = setTimeout(look, OVERTIME_MS, waiting).unref();
+    };
+    this.#overtime = setTimeout(look, leftMs, undefined).unref();
+  }
+
+  #death(how: string): Breakdown {
+    const stacks = stacksIn(this.#saidLines());
+    return new Breakdown(`program ended ${how}`, `the program has ended ${how}${this.#lastWords()}`, stacks);
+  }
+
+  #fail(failure: TargetError): TargetError {
     if (this.#failure !== undefined) return this.#failure;
-    const failure = new TargetError(fault, `${message}${this.#lastWords()}`);
     this.#failure = failure;
     this.#endGroup();
     for (const { reject } of this.#waiting.splice(0)) reject(failure);
@@ -207,8 +238,12 @@ class RunningProgram implements Program {
     else waiting.resolve(line);
   }
 
+  #saidLines(): readonly string[] {
+    return this.#said.split('\n').filter((line) => line.trim() !== '');
+  }
+
   #lastWords(): string {
-    const lines = this.#said.split('\n').filter((line) => line.trim() !== '');
+    const lines = this.#saidLines();
     return lines.length === 0
       ? ''
       : `; on standard error ${this.#file} said last: ${lines.slice(-TOLD_LINES).join(' | ')}`;

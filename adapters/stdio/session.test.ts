@@ -49,6 +49,8 @@ async function opened({ tells, has = () => ({}), able = ['virtualTime'] }: Scrip
       return JSON.stringify({ id, ...answerTo(ask) });
     },
     isRelayed: false,
+    hasDied: false,
+    endBy: () => undefined,
     exchangeAll: () => [],
     giveUp: (fault, message) => new TargetError(fault, message),
     close: async () => undefined,

@@ -1,6 +1,7 @@
 /** `certify` on a target with its own kind of case. */
 
 import type { Command } from 'commander';
+import { campaignDefaults } from '../../engine/index.ts';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
 import { freeChangesName } from '../../reports/cases/changes.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
@@ -29,7 +30,7 @@ interface Options extends ReportingOptions, TargetChoices {
   readonly baseline?: string;
   readonly seed: number;
   readonly runs: number;
-  readonly shrink: number;
+  readonly shrink?: number | undefined;
   readonly time?: number | undefined;
   readonly shard?: Shard;
   readonly bail?: boolean;
@@ -38,6 +39,7 @@ interface Options extends ReportingOptions, TargetChoices {
 }
 
 interface Search extends Omit<Options, 'time'> {
+  readonly shrink: number;
   readonly kind: CaseKind;
   readonly opened: OpenCaseTarget;
   readonly openedBaseline: OpenCaseTarget | undefined;
@@ -125,7 +127,7 @@ function limits({ runs, shrink, time }: Options, target: OpenCaseTarget, isGiven
   return {
     runs: isGiven('runs') ? runs : Math.min(target.usualRuns ?? runs, UNLIMITED_RUNS),
     generatedShare: isGiven('runs') ? undefined : target.usualGeneratedShare,
-    shrink: isGiven('shrink') ? shrink : (target.usualShrink ?? shrink),
+    shrink: shrink ?? target.usualShrink ?? campaignDefaults.shrinkExecutions,
     time: time ?? (isGiven('runs') ? undefined : target.usualTimeMs),
     afterViolationMs: isBrief && time === undefined ? target.usualAfterViolationMs : undefined,
     isBrief,

@@ -95,7 +95,7 @@ export async function judge(
     recorder?.flush();
     recorder?.close();
     await target.close();
-  }, named.target);
+  });
   try {
     const watching = {
       progress,

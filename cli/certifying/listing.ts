@@ -3,6 +3,7 @@ import { commandsOf } from '../../adapters/starrocks/live/hooks/fault.ts';
 import { hookedFaults } from '../../adapters/starrocks/live/hooks/faultHooks.ts';
 import { drawableSuites } from '../../engine/index.ts';
 import { holdsIn } from '../../model/editions.ts';
+import { noBreakdown } from '../../properties/breakdown.ts';
 import { allProperties, canJudgeSessions, propertiesWithSafety } from '../../properties/catalog.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor } from '../../properties/prerequisites.ts';
@@ -26,6 +27,7 @@ export function printListing(
   io: Io,
 ): void {
   const all = [...allProperties, ...custom]
+    .filter((property) => property !== noBreakdown)
     .filter((property) => holdsIn(profile, property) && isListedFor(target.adapter, property))
     .map((property) => {
       const { id, title, suite, level, clauses } = property;

@@ -42,7 +42,7 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
     const tell = (line: string): void => void context.stderr.write(`${line}\n`);
     const wishes = { ...(await wishesOf(options, context.env)), isProfileGiven, tell, terminal: context.stderr };
     target = await announced(context.stderr, `opening ${spec.name}`, () =>
-      closedOnInterrupt(openTarget(spec, options.profile, options.allowDestructive === true, wishes), spec.name),
+      closedOnInterrupt(openTarget(spec, options.profile, options.allowDestructive === true, wishes)),
     );
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;

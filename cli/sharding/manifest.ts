@@ -52,7 +52,7 @@ export function manifestOf(
     seed,
     runs,
     length,
-    shrink,
+    ...(shrink !== undefined && { shrink }),
     ...(only && { only }),
     ...(custom.length > 0 && { customIds: custom.map(({ id }) => id) }),
   };
@@ -118,7 +118,9 @@ const compared = [
 export function expectSameCampaign(what: string, found: Manifest, expected: Manifest): void {
   const name = compared.find((each) => comparable(found, each) !== comparable(expected, each));
   if (name !== undefined) {
-    throw new UsageError(`${what} belongs to another campaign: it has ${name} ${found[name]}, not ${expected[name]}`);
+    throw new UsageError(
+      `${what} belongs to another campaign: it has ${name} ${found[name] ?? 'unset'}, not ${expected[name] ?? 'unset'}`,
+    );
   }
   const option = differingOption(found, expected);
   if (option !== undefined) throw new UsageError(`${what} belongs to another campaign: it differs in ${option}`);

@@ -68,7 +68,7 @@ function isDueToTimings({ harm, worst, withDefaultTimings: tried }: Counterexamp
  * @throws TargetError when the target breaks off, or the fresh process does not show it.
  */
 export async function examineFailure(
-  given: Pick<CampaignOptions, 'adapter' | 'profile' | 'properties' | 'shrinkExecutions'>,
+  given: Pick<CampaignOptions, 'adapter' | 'profile' | 'properties'> & { readonly shrinkExecutions: number },
   found: ScenarioFinding,
 ): Promise<Counterexample> {
   const options = { ...given, suites: [], seed: 0, runs: 0, length: 0, timeLimitMs: undefined, conventions: true };

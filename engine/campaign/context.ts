@@ -26,6 +26,7 @@ export interface CampaignContext {
 
 /** The context of a campaign or a job that begins now. */
 export function newContext(options: CampaignOptions, endMs: EndMs = never, totals = emptyTotals()): CampaignContext {
+  options.adapter.endBy?.(endMs);
   const parts = { options, policy: policyFor(options), judged: judgedOf(options), totals, shrunk: new Set<string>() };
   return { ...parts, budget: new Budget({ endMs, bail: options.bail }, reservesFor(parts), totals) };
 }

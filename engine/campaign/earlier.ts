@@ -1,5 +1,6 @@
 import { type Adapter, carriesOut, type LawCall } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { type Answered, untriedRemarks } from '../running/checker/pauses.ts';
 import { runOn } from '../running/execute.ts';
 import { askAgain } from '../running/laws.ts';
@@ -60,7 +61,9 @@ function scenariosOf(options: CampaignOptions): readonly Scenario[] {
   const { adapter, earlier = [] } = options;
   const judged = new Set(judgedOf(options).map(({ id }) => id));
   const scenarios = earlier.flatMap((each) =>
-    'scenario' in each && judged.has(each.property) && fits(each.scenario, adapter) ? [each.scenario] : [],
+    'scenario' in each && (judged.has(each.property) || isBreakdown(each)) && fits(each.scenario, adapter)
+      ? [each.scenario]
+      : [],
   );
   const distinct = [...new Map(scenarios.map((scenario) => [identityOf(scenario), scenario])).values()];
   return distinct.slice(0, policyFor(options).mostEarlier);
@@ -92,7 +95,11 @@ async function runAgain(options: CampaignOptions, scenario: Scenario, again: Tot
   const followed = options.triage?.follow(played);
   const judge = followed?.judge ?? judgeOf(options, judgedOf(options));
   const steps: Answered[] = [];
-  await runOn(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
+  try {
+    await runOn(adapter, scenario, judge, (command, outcome) => void steps.push({ command, outcome }), untilMs);
+  } catch (error) {
+    if (followed !== undefined || !judge.failures.some(isBreakdown)) throw error;
+  }
   for (const remark of untriedRemarks(source ?? 'an earlier counterexample', steps)) options.onUntried?.(remark);
   for (const found of (await followed?.newFailures()) ?? judge.failures.map((failure) => ({ failure, ...played }))) {
     const hasComeAgain = options.earlier?.some(({ property }) => property === found.failure.property) === true;

@@ -1,5 +1,6 @@
 import type { Adapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario } from '../../model/scenario.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import { isUnconfirmed, type ScenarioFinding } from '../running/findings.ts';
@@ -185,8 +186,9 @@ function* attemptAt(
   };
   let failures: readonly ScenarioFinding[] = [];
   const onChecked = ({ judge, error }: ScenarioRun): void => {
-    if (error !== undefined) end = { reason: error.message };
-    else failures = newIn(judge).flatMap((each) => totals.found.get(findingKey(each)) ?? []);
+    const broken = error ?? judge.failures.find(isBreakdown);
+    if (broken !== undefined) end = { reason: broken.message };
+    if (error === undefined) failures = newIn(judge).flatMap((each) => totals.found.get(findingKey(each)) ?? []);
   };
   yield [{ origin, adapter, script: script(), isFurther: true, survivesUnrest: true, steer, onChecked }];
   return { end: end ?? (isOver(endMs) || context.budget.isSearchOver ? outOfTime : lostAnswer), failures };

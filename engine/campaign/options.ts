@@ -18,16 +18,13 @@ export interface CampaignOptions extends Campaign {
   readonly length: number;
   /**
    * So long the campaign may take, shrinking included; undefined: as long as it needs. A command that is under way at the end is
-   * waited for.
+   * waited for, unless it is stuck in a `module:` adapter or a `stdio:` program.
    */
   readonly timeLimitMs: number | undefined;
   /** How much of the time limit to leave unused, for a report of so many findings. */
   readonly reportMs?: (findings: number) => number;
-  /**
-   * Executions that shrinking one counterexample may cost. Behind a wire, where each takes a thousand times as long, the default of
-   * 5,000 stands for 250.
-   */
-  readonly shrinkExecutions: number;
+  /** Executions that shrinking one counterexample may cost; undefined: 5,000 in this process, and 250 behind a wire. */
+  readonly shrinkExecutions: number | undefined;
   /**
    * The reference, where an execution on the target takes seconds: it knows beforehand what a scenario shows, and a shorter one is
    * only tried there when it says that the failure could show. When absent, a target without `virtualTime` gets the built-in one.
@@ -49,6 +46,8 @@ export interface CampaignOptions extends Campaign {
   readonly onUntried?: (remark: string) => void;
   /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
+  /** Only the first failure is shrunk. Others that are met on the way stay as they were found. */
+  readonly shrinksOnlyFirst?: boolean;
   readonly onProgress?: (progress: Progress) => void;
   /** Called before each scenario of the search and each fixed one, but not while shrinking. */
   readonly onScenario?: (isFixed?: boolean) => void;
@@ -56,6 +55,8 @@ export interface CampaignOptions extends Campaign {
   readonly onFailure?: (finding: FailureKind) => void;
   /** Called with the best counterexample so far, again each time it gets shorter, so that it is never lost. */
   readonly onCounterexample?: (counterexample: Counterexample) => void;
+  /** Called once for each failure of a scenario, when its shrinking has ended. */
+  readonly onShrunk?: (counterexample: Counterexample) => void;
   /** With false, the first runs are drawn like all others instead of being chosen by what they exercise, which takes seconds. */
   readonly coverageFirst?: boolean;
   /** Commands of your own to mix into the scenarios, for a target with a virtual clock. Each comes as the field `own` of a wait. */

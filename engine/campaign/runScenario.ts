@@ -1,4 +1,5 @@
 import { UnreliableError } from '../../adapters/adapter.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import type { Judge } from '../running/checker/judge.ts';
 import type { OnStep } from '../running/execute.ts';
 import { runOn } from '../running/execute.ts';
@@ -41,6 +42,8 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
     await runOn(adapter, script ? { ...origin.scenario, script } : origin.scenario, judge, onStep, endMs, true, batch);
     return run;
   } catch (error) {
+    // A comparison with a baseline needs the whole run on both builds.
+    if (triaged === undefined && judge.failures.some(isBreakdown)) return run;
     if (error instanceof Error && !(error instanceof UnreliableError)) return { ...run, error };
     throw error;
   }

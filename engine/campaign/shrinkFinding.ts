@@ -1,4 +1,5 @@
 import type { Scenario } from '../../model/scenario.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { checkOf, isCorePromise } from '../../properties/incidents.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { unshrunk } from '../running/findings.ts';
@@ -106,7 +107,8 @@ async function shortestOf(
   // Other failures that a candidate shows are kept, and shrunk later.
   const weigh = weighing(options, totals);
   const onOther = (other: ScenarioFinding): void => {
-    if (isNews(totals, other)) keep(options, totals, weigh(asChecked(options, other)));
+    if (options.shrinksOnlyFirst !== true && isNews(totals, other))
+      keep(options, totals, weigh(asChecked(options, other)));
   };
   const likely = reference === undefined ? {} : { reference };
   const minimizing = {
@@ -128,8 +130,8 @@ async function shortestOf(
   await interruption(async () => {
     if (!policy.repeatsExactly) return minimizeIfRepeated(best, found, minimizing, learn);
     learn(await minimize(found, minimizing));
-    // The other faults of a long run say nothing about an incident.
-    if (checkOf(best) === undefined) learn(await withWorst(best, found, minimizing));
+    // The other faults of a long run say nothing about an incident or a breakdown.
+    if (checkOf(best) === undefined && !isBreakdown(best)) learn(await withWorst(best, found, minimizing));
   });
   return best;
 }
@@ -137,7 +139,9 @@ async function shortestOf(
 /** The counterexample with the harm that its scenario does, where that can be measured. */
 export async function withHarm(options: CampaignOptions, counterexample: Counterexample): Promise<Counterexample> {
   const { evidence } = counterexample;
-  if (evidence.form === 'law' || !isUnexcused(options, counterexample)) return counterexample;
+  // No scenario goes on after a breakdown.
+  if (evidence.form === 'law' || isBreakdown(counterexample) || !isUnexcused(options, counterexample))
+    return counterexample;
   const harm = await measureHarm(options.adapter, evidence.scenario, options.profile, counterexample);
   return harm === undefined ? counterexample : { ...counterexample, harm };
 }

@@ -61,7 +61,7 @@ export class ShrinkQueue {
   /** Yields the findings that are worth shrinking, and afterwards adds the results of all findings to the totals. */
   async *#round(all: readonly ScenarioFinding[]): AsyncGenerator<readonly ScenarioFinding[]> {
     const { options, totals, shrunk } = this.#context;
-    const worthy = all.filter((found) => isWorthShrinking(options, found));
+    const worthy = this.#worthyAmong(all);
     for (const found of worthy) shrunk.add(findingKey(found.failure));
     for (const found of all.filter((each) => !worthy.includes(each))) {
       this.#reportProgress(found);
@@ -75,9 +75,21 @@ export class ShrinkQueue {
     }
   }
 
+  #worthyAmong(all: readonly ScenarioFinding[]): readonly ScenarioFinding[] {
+    const { options, shrunk } = this.#context;
+    const worthy = all.filter((found) => isWorthShrinking(options, found));
+    if (options.shrinksOnlyFirst !== true) return worthy;
+    // The earliest failure of a run is nearest to its cause.
+    const inOrder = worthy.toSorted((one, other) => one.run - other.run || one.failure.index - other.failure.index);
+    return shrunk.size > 0 ? [] : inOrder.slice(0, 1);
+  }
+
   #note(found: ScenarioFinding, outcome: Pick<Tally, 'counterexamples' | 'found'>): void {
     this.#outcomes.set(found, outcome);
-    for (const counterexample of outcome.counterexamples) this.#context.options.onCounterexample?.(counterexample);
+    for (const counterexample of outcome.counterexamples) {
+      this.#context.options.onCounterexample?.(counterexample);
+      this.#context.options.onShrunk?.(counterexample);
+    }
   }
 
   #reportProgress({ failure }: ScenarioFinding, finding?: FailureKind): void {

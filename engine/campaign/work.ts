@@ -61,7 +61,9 @@ export async function askAboutLaw(
     results.push(
       await judgeLaw(essence, options.adapter, options.profile, options.seed, samples, endMs, options.triage),
     );
-  for (const broken of results.flatMap(({ counterexample }) => counterexample ?? [])) {
+  // A law and its essence have the same kind of failure if the target breaks down over both.
+  const found = results.flatMap(({ counterexample }) => counterexample ?? []);
+  for (const broken of found.filter(({ kind }, nth) => found.findIndex((each) => each.kind === kind) === nth)) {
     const counterexample = checked(options, broken);
     totals.counterexamples.push(counterexample);
     options.onCounterexample?.(counterexample);

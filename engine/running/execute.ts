@@ -1,4 +1,4 @@
-import { type Adapter, type Batch, type Observation, UnreliableError } from '../../adapters/adapter.ts';
+import { type Adapter, type Batch, Breakdown, type Observation, UnreliableError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
@@ -39,7 +39,11 @@ export type Runnable = Scenario | (Pick<Scenario, 'topology' | 'choices'> & { re
 
 const noChoices: readonly number[] = [];
 
-/** Runs a scenario on any adapter. The options after `onStep` are those of `runAsync`. */
+/**
+ * Runs a scenario on any adapter. The options after `onStep` are those of `runAsync`.
+ *
+ * @throws TargetError when the target breaks off. If that is a `Breakdown` in a command, the judge has it as a failure by then.
+ */
 export async function runOn(
   adapter: Adapter,
   scenario: Runnable,
@@ -50,8 +54,36 @@ export async function runOn(
   batch?: Batch,
 ): Promise<void> {
   return adapter.mode === 'sync'
-    ? runSync(adapter, scenario, judge, onStep)
+    ? runGuarded(adapter, scenario, judge, onStep)
     : runAsync(adapter, scenario, judge, onStep, endMs, isForeseen, batch);
+}
+
+/** A rejection that synchronous code leaves unhandled shows only after the run, so it counts for the last command. */
+async function runGuarded(
+  adapter: Extract<Adapter, { mode: 'sync' }>,
+  scenario: Runnable,
+  judge: Judge,
+  onStep?: OnStep,
+): Promise<void> {
+  if (adapter.guard === undefined) return runSync(adapter, scenario, judge, onStep);
+  let begun = 0;
+  function* counted(): Generator<Command> {
+    for (const command of commandsOf(scenario)) {
+      begun += 1;
+      yield command;
+    }
+  }
+  try {
+    await adapter.guard(() => runSync(adapter, { ...scenario, script: counted() }, judge, onStep));
+  } catch (error) {
+    noteBreakdown(judge, error, begun);
+    throw error;
+  }
+}
+
+/** A system that breaks down before its first command could not be set up, which is no finding. */
+function noteBreakdown(judge: Judge, error: unknown, begun: number): void {
+  if (error instanceof Breakdown && begun > 0) judge.breakDown(error, begun - 1);
 }
 
 /** Runs a scenario on an adapter that answers at once; the judge keeps what it finds. */
@@ -99,12 +131,14 @@ export async function runAsync(
   const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
   const isInspected = judge.inspect !== undefined && adapter.capabilities.has('inspection');
   if (isStill && isForeseen && whole) session.foresee?.(whole);
+  let begun = 0;
   try {
     let before = await session.observe();
     let nth = 0;
     for (const given of commandsOf(scenario)) {
       if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
+      begun = nth + 1;
       const taking = take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
       const step = await (isInspected
         ? inspected(taking, session, judge, nth, nth + 1 === whole?.commands.length)
@@ -116,6 +150,9 @@ export async function runAsync(
     // A known deviation accuses nobody, so a running cluster need not vouch for it.
     const findings = judge.failures.filter(({ isKnown }) => isStill || isKnown !== true);
     await session.confirm?.(findings.map(({ property, kind }) => `${property} ${kind}`));
+  } catch (error) {
+    noteBreakdown(judge, error, begun);
+    throw error;
   } finally {
     await session.close().catch(() => undefined);
     crashes?.leave();

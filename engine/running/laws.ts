@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Adapter, type LawCall, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, Breakdown, type LawCall, TargetError } from '../../adapters/adapter.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { LawProperty } from '../../properties/questions/index.ts';
 import { interruption } from '../search/budget.ts';
@@ -24,6 +24,8 @@ interface Asked {
   readonly calls: readonly LawCall[];
   readonly answers: readonly unknown[];
   readonly wrong: string;
+  /** The target has broken down in place of its last answer. */
+  readonly breakdown?: Breakdown;
 }
 
 /** Asks the target `most` times, or as often as the law has samples, what a law demands; fast-check shrinks the question when an answer is wrong. */
@@ -89,17 +91,23 @@ async function ask(
   calls: readonly LawCall[],
 ): Promise<Asked | undefined> {
   const answers: unknown[] = [];
-  for (const call of calls) answers.push(await adapter.law(call));
+  try {
+    for (const call of calls) answers.push(await adapter.law(call));
+  } catch (error) {
+    if (!(error instanceof Breakdown)) throw error;
+    return { calls: calls.slice(0, answers.length + 1), answers, wrong: error.message, breakdown: error };
+  }
   const wrong = property.judge(calls, answers, profile);
   return wrong === undefined ? undefined : { calls, answers, wrong };
 }
 
-function counterexampleOf(property: LawProperty, { calls, answers, wrong }: Asked): Counterexample {
+function counterexampleOf(property: LawProperty, { calls, answers, wrong, breakdown }: Asked): Counterexample {
   return {
     property: property.id,
     clauses: property.clauses,
-    kind: property.kind ?? 'law broken',
+    kind: breakdown?.kind ?? property.kind ?? 'law broken',
     message: wrong,
+    ...(breakdown?.stacks.length && { stacks: breakdown.stacks }),
     evidence: { form: 'law', calls: calls.map(({ law, args }, nth) => ({ law, args, answer: answers[nth] })) },
     foundCommands: 0,
     foundRun: 1,

@@ -3,10 +3,11 @@ import type { Scenario } from '../../model/scenario.ts';
 import { interruption } from '../search/budget.ts';
 import { changesBetween } from './changes/changes.ts';
 import type { Judge } from './checker/judge.ts';
-import { type Execution, type OnStep, runAsync, runSync } from './execute.ts';
+import { type Execution, type OnStep, runOn, runSync } from './execute.ts';
 import type { TraceStep, Witness } from './findings.ts';
 import { PROBED_UP_TO, probesBefore } from './timeline/probes.ts';
 import { type Sample, timelineOf } from './timeline/timeline.ts';
+import type { Timeline } from './timeline/types.ts';
 
 /** A timeline covers so many commands at the end of a scenario. */
 const STEPS_KEPT = 300;
@@ -17,9 +18,10 @@ export async function witness(
   scenario: Scenario,
   judge: Judge,
 ): Promise<Required<Witness> & { readonly interrupted?: Execution['interrupted'] }> {
-  if (adapter.mode === 'sync') return witnessSync(adapter, scenario, judge);
   const { trace, samples, onStep } = notes(scenario);
-  const interrupted = await interruption(() => runAsync(adapter, scenario, judge, onStep));
+  const interrupted = await interruption(() => runOn(adapter, scenario, judge, onStep));
+  if (adapter.mode === 'sync' && interrupted === undefined)
+    return { scenario, trace, timeline: probedTimeline(adapter, scenario, samples) };
   const clock = adapter.capabilities.has('virtualTime') ? {} : ({ isRealTime: true } as const);
   return { scenario, trace, timeline: { ...timelineOf(samples, false), ...clock }, interrupted };
 }
@@ -33,12 +35,21 @@ export function witnessSync(
   adapter: SyncAdapter,
   scenario: Scenario,
   judge: Judge,
-  isFine = scenario.commands.length <= PROBED_UP_TO && adapter.capabilities.has('virtualTime'),
+  isFine?: boolean,
 ): Required<Witness> {
   const { trace, samples, onStep } = notes(scenario);
   runSync(adapter, scenario, judge, onStep);
+  return { scenario, trace, timeline: probedTimeline(adapter, scenario, samples, isFine) };
+}
+
+function probedTimeline(
+  adapter: SyncAdapter,
+  scenario: Scenario,
+  samples: readonly Sample[],
+  isFine = scenario.commands.length <= PROBED_UP_TO && adapter.capabilities.has('virtualTime'),
+): Timeline {
   const all = isFine ? samples.flatMap((end) => [...probesBefore(end, adapter, scenario), end]) : samples;
-  return { scenario, trace, timeline: timelineOf(all, isFine) };
+  return timelineOf(all, isFine);
 }
 
 function notes({ commands }: Scenario): { trace: TraceStep[]; samples: Sample[]; onStep: OnStep } {

@@ -1,4 +1,4 @@
-import { type Adapter, TargetError } from '../../adapters/adapter.ts';
+import { type Adapter, Breakdown, TargetError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import { runOn } from '../running/execute.ts';
@@ -89,7 +89,8 @@ export async function failsAgain(
   try {
     await runOn(options.adapter, candidate, judge, untilSeen, options.endMs);
   } catch (error) {
-    if (!(error instanceof TargetError && mayGoOnAfter(error.fault, options.adapter))) throw error;
+    const isSpoilt = error instanceof TargetError && mayGoOnAfter(error.fault, options.adapter);
+    if (!isSpoilt && !(error instanceof Breakdown)) throw error;
   }
   for (const other of judge.failures) {
     if (!isSame(other, found.failure)) options.onOther?.({ ...originOf(found), failure: other, scenario: candidate });

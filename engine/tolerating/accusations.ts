@@ -126,12 +126,13 @@ function failsAlike(
     return judge.failures.some((failure) => failure.kind === kind);
   }
   if (property.form !== 'law') return false;
+  const law = [property, ...essenceOf(property)].findLast((each) => (each.kind ?? 'law broken') === kind);
+  // Any other kind is a breakdown of the target, which no sound system has.
+  if (law === undefined) return false;
   const calls = evidence.calls.flatMap(({ law, args }) =>
     lawNames.filter((name) => name === law).map((name) => ({ law: name, args })),
   );
   const answers = calls.map((call) => adapter.law(call));
   // The questions hold the numbers of the target, whatever the sound system has declared.
-  return (
-    (essenceOf(property).find((each) => each.kind === kind) ?? property).judge(calls, answers, profile) !== undefined
-  );
+  return law.judge(calls, answers, profile) !== undefined;
 }

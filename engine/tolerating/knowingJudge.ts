@@ -54,6 +54,10 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
       for (const judge of judges) judge.feedBlurred(command, outcome, before, after);
       log.endStep(causesIn(before, after, command, outcome));
     },
+    breakDown: (breakdown, index) => {
+      first.breakDown(breakdown, index);
+      log.endInspection({ checked: [], incidents: [] });
+    },
     ...(first.inspect && {
       inspect: (inspection, index) => {
         first.inspect?.(inspection, index);

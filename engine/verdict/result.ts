@@ -1,4 +1,5 @@
 import { holdsIn } from '../../model/editions.ts';
+import { isBreakdown, noBreakdown } from '../../properties/breakdown.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
 import { isSafety, missingFor, type Property } from '../../properties/questions/index.ts';
@@ -118,12 +119,13 @@ export function listedOf(
   { adapter, properties, suites, profile }: Pick<Campaign, 'adapter' | 'properties' | 'suites' | 'profile'>,
   counterexamples: readonly Counterexample[],
 ): readonly Property[] {
-  return properties
-    .filter((each) => holdsIn(profile, each) && isListedFor(adapter, each))
+  const listed = properties
+    .filter((each) => each !== noBreakdown && holdsIn(profile, each) && isListedFor(adapter, each))
     .filter(
       (each) =>
         isInSuites(each, suites) || !isSafety(each) || counterexamples.some(({ property }) => property === each.id),
     );
+  return counterexamples.some(isBreakdown) ? [noBreakdown, ...listed] : listed;
 }
 
 function propertyResult(

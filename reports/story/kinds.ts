@@ -1,4 +1,5 @@
 import type { FailureKind } from '../../engine/search/index.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { allProperties } from '../../properties/catalog.ts';
 
 // The kind of a failure is an identifier: lists of known deviations and stored reports name it, so it never changes.
@@ -13,7 +14,7 @@ const reworded: ReadonlyMap<string, string> = new Map([
 /** What went wrong, in a few words. StarRocks calls a write a load, but in balancing the load is how full a backend is. */
 export function kindText({ property, kind }: FailureKind): string {
   // The kinds of a custom property are in the user's own words.
-  if (!allProperties.some(({ id }) => id === property)) return kind;
+  if (isBreakdown({ property }) || !allProperties.some(({ id }) => id === property)) return kind;
   const isAboutBalancing = property.startsWith('LB-');
   return reworded.get(kind) ?? (isAboutBalancing ? kind : kind.replace(/\bload(?=s?\b)/g, 'write'));
 }

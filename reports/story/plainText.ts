@@ -2,7 +2,9 @@ import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { type StackForm, stackLines } from '../stacks.ts';
+import { plainStyle } from '../style.ts';
 import { counted, plain, showable } from '../text.ts';
+import { topologyLine } from '../trace.ts';
 import { cellsText, differenceText, differs } from './comparison.ts';
 import { measuredOf } from './harm.ts';
 import { naming } from './names.ts';
@@ -11,7 +13,8 @@ import type { Proof } from './proof.ts';
 import { harmText, notShrunk, type Story, topicOf } from './story.ts';
 import { withJoinedWaits } from './waits.ts';
 
-const STEPS_SHOWN = 12;
+/** Every step of a shrunk scenario has a part in its failure. Of any other only the end is worth reading. */
+const stepsShown = { shrunk: 40, unshrunk: 12 };
 const ROWS_SHOWN = 6;
 const LOG_LINES_SHOWN = 3;
 
@@ -21,11 +24,13 @@ export type Labelled = readonly [label: string, text: string];
 /** A finding in a few lines that can be printed anywhere. */
 export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] {
   const { course, counterexample, citations, questions } = story;
-  const { worst, repetition, basis, exceptions = [] } = counterexample;
+  const { evidence, worst, repetition, basis, exceptions = [] } = counterexample;
   const cited = citations.slice(0, basis?.sentences?.length ?? 1);
   const parts: Record<string, readonly string[]> = {
     expected: [story.expected],
     seen: [story.seen],
+    cluster:
+      form === 'full' && evidence.form === 'scenario' ? [topologyLine(evidence.scenario.topology, plainStyle)] : [],
     steps: stepLines(story),
     stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
@@ -46,12 +51,17 @@ export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] 
   );
 }
 
-/** The same as one text, with the command that shows it again. */
+/** The same in full, as one text. */
+export function labelledText(story: Story): string {
+  return storyLines(story, 'full')
+    .map(([label, text]) => label.padEnd(10) + text)
+    .join('\n');
+}
+
+/** That text, with the command that shows the finding again. */
 export function storyText(story: FiledStory): string {
-  const lines = storyLines(story, 'full').map(([label, text]) => label.padEnd(10) + text);
-  return [...lines, ...story.commands.slice(0, 1).map(({ purpose, line }) => `${purpose}: ${showable(line)}`)].join(
-    '\n',
-  );
+  const commands = story.commands.slice(0, 1).map(({ purpose, line }) => `${purpose}: ${showable(line)}`);
+  return [labelledText(story), ...commands].join('\n');
 }
 
 /** A row with the columns to look at first, and what these were a moment before. */
@@ -72,7 +82,9 @@ function proofText({ name, seen, before, marked }: Proof): string {
 function stepLines({ counterexample: { evidence, shrinkExecutions } }: Story): string[] {
   if (evidence.form === 'law') return [];
   const named = naming(evidence.timeline?.aliases ?? []);
-  const shown = withJoinedWaits(evidence.scenario.commands).slice(-STEPS_SHOWN);
+  const shown = withJoinedWaits(evidence.scenario.commands).slice(
+    -stepsShown[shrinkExecutions > 0 ? 'shrunk' : 'unshrunk'],
+  );
   const skipped = shown[0]?.first ?? 0;
   const lines = shown.map(({ first, last, command }) => {
     const outcome = evidence.trace[last]?.outcome;

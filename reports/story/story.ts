@@ -3,6 +3,7 @@ import type { Counterexample, Harm, Witness } from '../../engine/index.ts';
 import { FIXED_SOURCE } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { checkOf } from '../../properties/incidents.ts';
 import { narrate } from '../narrate.ts';
 import { counted } from '../text.ts';
@@ -57,8 +58,8 @@ export function storyOf(counterexample: Counterexample, expected: string, profil
     };
   }
   const seen = naming(evidence.timeline?.aliases ?? [])(withNarrated(message, evidence.scenario.commands.at(-1)));
-  // No row proves an incident, and the reference knows nothing of its cause.
-  if (checkOf(counterexample) !== undefined)
+  // No row proves an incident or a breakdown, and the reference knows nothing of its cause.
+  if (checkOf(counterexample) !== undefined || isBreakdown(counterexample))
     return { ...told, seen, proof: [], questions: [], course: undefined, worst: undefined };
   const topic = topicOf({ counterexample, seen });
   const compared = (witness: Witness | undefined): Course | undefined =>

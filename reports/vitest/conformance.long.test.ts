@@ -20,7 +20,8 @@ const vitest = join(dirname(createRequire(import.meta.url).resolve('vitest/packa
 const profile = "profileNamed('documented-3.4')";
 const projects = {
   reference: "shard: '1/2', tags: true",
-  faulty: `adapter: () => memoryAdapter(${profile}, mutantNamed('slot-kept-on-timeout'))`,
+  first: `adapter: () => memoryAdapter(${profile}, mutantNamed('slot-kept-on-timeout'))`,
+  faulty: `bail: false, adapter: () => memoryAdapter(${profile}, mutantNamed('slot-kept-on-timeout'))`,
   vacuous: 'runs: 1, length: 1',
   custom: `properties: ['X-1'], customProperties: [{ id: 'X-1', title: 'no loads', suite: 'balancing',
     check({ command }, report) { if (command.do === 'load') report.violated('a load', 'there is one'); } }]`,
@@ -78,13 +79,19 @@ describe('conformance()', () => {
     const failed = testsOf('faulty', 'failed');
     // Whether SL-9 sees the lost slot as well depends on what is drawn.
     expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['LB-19', 'nothing']);
-    expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('SL-4: ');
+    expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('(SL-4)');
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
       expect(message).toMatch(/\nsteps .*\d\. .*\ndiffers +Step \d/s);
       const [, path = ''] = /npx --no-install tabletproof replay (\S+)/.exec(message) ?? [];
       expect((await executeFixture(join(folder, path))).verdict).toBe('pass');
     }
+  });
+
+  test('ends at the first failure, and tells it once, with its starting cluster', () => {
+    const messages = testsOf('first', 'failed').flatMap(({ failureMessages }) => failureMessages);
+    expect([...new Set(messages)]).toEqual([expect.stringMatching(/\ncluster +\d backends: b1 \(.*\nsteps +1\. /)]);
+    expect(testsOf('first', 'passed').filter(({ title }) => /^LB-/.test(title))).toEqual([]);
   });
 
   test('declares a test for a custom property', () => {

@@ -1,4 +1,5 @@
-import { beforeAll, describe, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, test } from 'vitest';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import { properties as builtIn, inSuites, propertiesWithSafety } from '../../properties/catalog.ts';
 import { customProperties } from '../../properties/custom/index.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
@@ -13,7 +14,8 @@ import { issueLine } from '../summary.ts';
 import { plain } from '../text.ts';
 import { judge, profileOf, type RunCampaign } from './judging.ts';
 import { type ConformanceSettings, expectNoOtherTarget, shardOf } from './options.ts';
-import { endingOf, whyNoVerdict } from './telling.ts';
+import { withProgress } from './progress.ts';
+import { endingOf, findingsText, whyNoVerdict } from './telling.ts';
 import { Violation } from './violation.ts';
 
 const TIMEOUT_MS = 600_000;
@@ -33,7 +35,7 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
     beforeAll(async () => {
       judged = await judge(options, run, [...properties, ...watched], async (planned) => {
         if (planned.runs > 0) for (const line of await fixedScenarioForecast(planned)) console.info(line);
-        return campaign(planned);
+        return campaign(withProgress(planned, console.info));
       });
       const { result } = judged;
       console.info(
@@ -46,6 +48,7 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
       );
     }, options.timeoutMs ?? TIMEOUT_MS);
     declareJudged(options, () => judged);
+    expectTold(() => judged);
     for (const [nth, suite] of suites.entries()) {
       const undeclared = properties.filter((each) => !isInSuites(each, suites.slice(0, nth)));
       declareSuite(suite, undeclared, options, () => judged);
@@ -87,15 +90,33 @@ function declareSafety(watched: readonly Property[], judged: () => Findings): vo
   test('nothing unsafe happened beyond the chosen suites', { retry: 0 }, () => {
     const failures = watched.flatMap(({ id }) => {
       const ending = endingOf(id, judged());
-      return ending.kind === 'fail' ? [`${id}: ${ending.why}`] : [];
+      return ending.kind === 'fail' ? [ending.why] : [];
     });
-    if (failures.length > 0) throw new Violation(failures.join('\n\n'));
+    if (failures.length > 0) throw new Violation([...new Set(failures)].join('\n\n'));
   });
 }
 
-/** Skipped tests are green, so one test fails when nothing else was judged. Its name says whether that is the reference. */
+/** A filter may leave only tests that are skipped because another one's failure has ended the search. That must not be green. */
+function expectTold(judged: () => Findings | undefined): void {
+  let hasFailed = false;
+  afterEach(({ task }) => {
+    hasFailed ||= task.result?.state === 'fail';
+  });
+  afterAll(() => {
+    const findings = judged();
+    const text = hasFailed || findings?.result.bailed !== true ? '' : findingsText(findings, () => true);
+    if (text !== '') throw new Violation(text);
+  });
+}
+
+/**
+ * Skipped tests are green, so one test fails when the system has broken down, or nothing else was judged. Its name says whether that is
+ * the reference.
+ */
 function declareJudged({ adapter, shard }: ConformanceSettings, judged: () => Findings): void {
   test(`${adapter === undefined ? 'the built-in reference' : 'the system'} was checked`, { retry: 0 }, () => {
+    const broken = findingsText(judged(), isBreakdown);
+    if (broken !== '') throw new Violation(broken);
     const why = whyNoVerdict(judged().result, shard !== undefined);
     if (why !== undefined) throw new Violation(why);
   });

@@ -54,7 +54,7 @@ test('a finding is shrunk although the system throws in a later run', { tags: 'l
       },
     };
   };
-  const { result } = await judged({ adapter, runs: 20, shrinkExecutions: 200, properties: ['DU-1'] });
+  const { result } = await judged({ adapter, bail: false, runs: 20, shrinkExecutions: 200, properties: ['DU-1'] });
   expect(hasThrown).toBe(true);
   expect(whyNoVerdict(result, false)).toMatch(/broke off.*out of order/);
   expect(result.counterexamples[0]?.shrinkExecutions).toBeGreaterThan(0);

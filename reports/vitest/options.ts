@@ -33,6 +33,8 @@ export interface ConformanceSettings {
   readonly length?: number;
   /** What the scenarios are drawn from, 1 when absent. */
   readonly seed?: number;
+  /** Whether the search ends at the first failure, as it does when absent. With false it goes on, and shrinks all that it finds. */
+  readonly bail?: boolean;
   /** So long the campaign may take, shrinking included; as long as it needs when absent. */
   readonly timeLimitMs?: number;
   /** Executions that shrinking one failure may cost, 5,000 when absent. */

@@ -23,7 +23,7 @@ export async function withOutOfReach(result: CampaignResult, campaign: CampaignO
       (each) => each.id === id && each.verdict === 'vacuous' && each.level === 'must' && !each.tolerated,
     ),
   );
-  if (unable.length === 0 || doubted.length === 0) return result;
+  if (result.bailed || unable.length === 0 || doubted.length === 0) return result;
   const tried = await runCampaign({
     ...campaignDefaults,
     ...{

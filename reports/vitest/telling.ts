@@ -1,10 +1,11 @@
-import { type CampaignResult, isUnfinished, type PropertyResult } from '../../engine/index.ts';
+import { type CampaignResult, type FailureKind, isUnfinished, type PropertyResult } from '../../engine/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
 import { noteLines } from '../basis.ts';
-import type { Findings } from '../findings.ts';
+import { type FiledStory, type Findings, newCauses } from '../findings.ts';
 import { additionsFor } from '../remedies.ts';
-import { kindText } from '../story/kinds.ts';
+import type { Cause } from '../story/causes.ts';
+import { failureTitle } from '../story/kinds.ts';
 import { storyText } from '../story/plainText.ts';
 import { warningsOf } from '../summary.ts';
 import { plain } from '../text.ts';
@@ -32,6 +33,8 @@ export function endingOf(id: string, judged: Findings): Ending {
     property.reason !== undefined
   )
     return { kind: 'skip', why: 'not checked: the system broke off, for which the first test fails' };
+  if (judged.result.bailed && property.verdict !== 'fail' && newCauses(judged).length > 0)
+    return { kind: 'skip', why: 'the search ended at the first failure' };
   const missed = goalMissedAfterViolation(property, judged.result);
   if (missed !== undefined)
     return {
@@ -45,7 +48,7 @@ export function endingOf(id: string, judged: Findings): Ending {
       // A note takes nothing from a promise of the documentation. A property that is only about a habit has not held, though.
       return { kind: isConvention(id) ? 'skip' : 'note', why: noteLines({ properties: [property] }).join('\n') };
     case 'fail':
-      return { kind: 'fail', why: failuresOf(id, judged) };
+      return { kind: 'fail', why: findingsText(judged, (failure) => failure.property === id) };
     case 'unknown':
     case 'vacuous': {
       const why = `${property.verdict}: ${plain(property.reason ?? 'no reason was given')}`;
@@ -75,6 +78,7 @@ function goalMissedAfterViolation({ id, verdict }: PropertyResult, result: Campa
 export function whyNoVerdict(result: CampaignResult, isPart: boolean): string | undefined {
   const { interrupted, properties: judged } = result;
   if (interrupted !== undefined) return plain(`the system broke off: ${interrupted.message}`);
+  if (result.bailed && result.verdict === 'violates') return undefined;
   if (result.verdict === 'unknown' && isUnfinished(result)) return plain(warningsOf(result).join('; '));
   const isJudged = judged.some(({ verdict }) => verdict === 'pass' || verdict === 'fail');
   return (
@@ -107,9 +111,29 @@ function whyKnown({ id }: PropertyResult, { result: { deviations } }: Findings):
   return [...known, ...notJudged].map(({ reason }) => plain(reason)).join('; ');
 }
 
-function failuresOf(id: string, { stories }: Findings): string {
-  return stories
-    .filter(({ counterexample }) => counterexample.property === id && counterexample.tolerated !== true)
-    .map((story) => `${plain(kindText(story.counterexample))}\n${storyText(story)}`)
+/** Tells each cause that has such a failure. The tests of one cause get the same text, which vitest then prints only once. */
+export function findingsText(judged: Findings, isMeant: (failure: FailureKind) => boolean): string {
+  return toldCauses(judged)
+    .filter((cause) => cause.some(({ counterexample }) => isMeant(counterexample)))
+    .map((cause) => causeText(cause, judged.result.bailed === true))
     .join('\n\n');
+}
+
+/** A search that ends at the first failure shrinks only that one. What has failed beside it is named with it. */
+function toldCauses(judged: Findings): readonly Cause<FiledStory>[] {
+  const causes = newCauses(judged);
+  if (judged.result.bailed !== true) return causes;
+  const isShrunk = ({ counterexample }: FiledStory): number => Number(counterexample.shrinkExecutions > 0);
+  const [first, ...others] = causes.flat().toSorted((one, other) => isShrunk(other) - isShrunk(one));
+  return first === undefined ? [] : [[first, ...others]];
+}
+
+function causeText([told, ...others]: Cause<FiledStory>, hasBailed: boolean): string {
+  const titles = others.map(({ counterexample }) => plain(failureTitle(counterexample))).join(', ');
+  return [
+    plain(failureTitle(told.counterexample)),
+    storyText(told),
+    ...(others.length === 0 ? [] : [`Also failed, probably by the same cause: ${titles}`]),
+    ...(hasBailed ? ['To search for more failures, give conformance() the option bail: false'] : []),
+  ].join('\n');
 }

@@ -174,7 +174,7 @@ const manifest = named(
     seed: integer(),
     runs: natural,
     length: between(1, 100_000),
-    shrink: natural,
+    shrink: optional(natural),
     only: optional(texts),
     baseline: optional(words),
     customIds: optional(texts),

@@ -1,6 +1,7 @@
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Scenario } from '../../../model/scenario.ts';
+import { lackFor } from '../../../properties/prerequisites.ts';
 import { type BaseSuite, isRelease, type Property, suites } from '../../../properties/questions/index.ts';
 import { basesOf } from '../../../properties/subjects.ts';
 import type { Judge } from '../../running/checker/judge.ts';
@@ -30,7 +31,7 @@ const candidates = { fewest: 3, most: 30 };
 const LONG_CAMPAIGN = 200;
 
 /** Among so many candidates a property is sought. Some never show on a target, and only a MUST forbids a certificate. */
-const patience = { must: 120, should: 20 };
+const patience = { must: 120, should: 20, outOfReach: 3 };
 const worth = { must: 10, should: 1 };
 
 /** Only these get unequal tablets. With other sizes, a script or an opening run could miss what it is there for. */
@@ -74,7 +75,7 @@ export function coverageFirst(
       // No opening run prepares a load, or changes a schema on a frontend.
       .filter(({ needs }) => !needs.includes('prepareLoad'))
       .filter(({ needs }) => options.scriptsSchemaChanges !== true || !needs.includes('beginSchemaChange'))
-      .map((each) => [each, patience[each.level]]),
+      .map((each) => [each, patienceFor(each, options)]),
   );
   const stock = new Set<Preview>();
   // Whether a release keeps a promise late or never shows only in scenarios that wait as long as it takes.
@@ -111,6 +112,15 @@ export function coverageFirst(
       for (const property of exercisedBy(judge, properties)) sought.delete(property);
     },
   };
+}
+
+/**
+ * A property has hardly ever a case on a target that lacks the commands for one, and seeking it there took most of a short campaign.
+ * The scenarios of a stepped target are a fixed list, which must stay as it is.
+ */
+function patienceFor(property: Property, { capabilities, isDense }: WalkOptions): number {
+  const isOutOfReach = isDense !== true && lackFor(property, { capabilities, unshown: [] }, false) !== undefined;
+  return patience[isOutOfReach ? 'outOfReach' : property.level];
 }
 
 /** Properties that have not been exercised, each with the number of candidates that it is still sought in. */

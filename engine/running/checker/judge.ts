@@ -1,8 +1,9 @@
-import type { Inspection, Observation } from '../../../adapters/adapter.ts';
+import type { Breakdown, Inspection, Observation } from '../../../adapters/adapter.ts';
 import { generalized } from '../../../model/commands/definitions.ts';
 import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
+import { noBreakdown } from '../../../properties/breakdown.ts';
 import type { Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';
 import {
   enter,
@@ -60,6 +61,8 @@ export interface Judge {
   feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
   /** Judges what happened by itself after a command, on a target whose time nobody holds. */
   pass(before: Observation, after: Observation): void;
+  /** Notes that the system has broken down in the command with this index. That fails, whichever properties are judged. */
+  breakDown(breakdown: Breakdown, index: number): void;
   /** All that the checks inside the target have reported, whether or not it fails a property. */
   readonly incidents: readonly StepIncident[];
   /** The events that have happened during one or two activities, as goals of the search. */
@@ -180,6 +183,11 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     exercised,
     skipped,
     skip,
+    breakDown: ({ kind, message, stacks }, at) => {
+      const failure = { property: noBreakdown.id, kind, message, index: at, ...(stacks.length > 0 && { stacks }) };
+      listener?.hear(failure, {});
+      failures.push(failure);
+    },
     feed: (command, outcome, before, after) => {
       // The parts of a wait are one command.
       if (before.isInterim !== true) index += 1;

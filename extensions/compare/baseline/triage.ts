@@ -4,7 +4,6 @@ import type { CampaignOptions, Triage } from '../../../engine/campaign/options.t
 import { findingKey } from '../../../engine/index.ts';
 import { type Counterexample, type ScenarioFinding, unshrunk } from '../../../engine/running/findings.ts';
 import { askAgain } from '../../../engine/running/laws.ts';
-import { campaignDefaults } from '../../../engine/scenarios/defaults.ts';
 import type { EndMs } from '../../../engine/search/pacing/timeLimit.ts';
 import { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
 import { shrinkingInSteps } from '../../../engine/shrinking/candidates/stepped.ts';
@@ -57,8 +56,7 @@ export class BaselineTriage implements Triage {
     );
     this.budget = {
       strategy: adapter.stepping === undefined ? shrinking : shrinkingInSteps,
-      executions:
-        shrinkExecutions === campaignDefaults.shrinkExecutions ? usualExecutions[adapter.mode] : shrinkExecutions,
+      executions: shrinkExecutions ?? usualExecutions[adapter.mode],
       endMs,
     };
   }

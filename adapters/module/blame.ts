@@ -1,0 +1,74 @@
+/** Turns what the user's code has thrown into a `Breakdown`, with the part of the stack that lies in that code. */
+import { basename, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { inspect, types } from 'node:util';
+import { Breakdown, NoAnswer, type Stack, TargetError } from '../adapter.ts';
+
+/** The folders of the kit whose code calls the user's. */
+const callers = ['../module/', '../stdio/', '../observing/', '../sleeping.', '../../engine/'].flatMap((path) => {
+  const url = new URL(path, import.meta.url);
+  return [url.href, fileURLToPath(url)];
+});
+
+/** @param call what the kit had asked for, such as `apply load`. */
+export function thrownBy(call: string, error: unknown): TargetError {
+  if (error instanceof NoAnswer) return unanswered(call, error.message);
+  return blamed(error, `the adapter's ${call} threw`);
+}
+
+/** @param how such as `an unhandled rejection`. */
+export function strayError(how: string, error: unknown): TargetError {
+  return blamed(error, `the system had ${how}:`);
+}
+
+/** @param stack where the code was running, if it was. */
+export function unanswered(call: string, why: string, stack?: string): Breakdown {
+  const stacks = stacksOf('where it was running', framesOf(stack));
+  return new Breakdown(`no answer to ${call}`, `the adapter's ${call} never answered: ${why}`, stacks);
+}
+
+function blamed(error: unknown, introduction: string): TargetError {
+  if (error instanceof TargetError) return error;
+  if (!(types.isNativeError(error) || error instanceof Error))
+    return new Breakdown('a thrown value that is no Error', `${introduction} ${inspect(error)}`);
+  const frames = framesOf(error.stack);
+  const message = `${introduction} ${String(error)}`;
+  const [innermost] = frames.filter((frame) => !isOfNode(frame));
+  // The kit has stumbled over an answer, which proves nothing about the system.
+  if (innermost !== undefined && isOfKit(innermost))
+    return new TargetError('unable', `${message}, at ${innermost}`, error);
+  const own = frames.find((frame) => !isOfNode(frame) && !isOfKit(frame) && !frame.includes('node_modules'));
+  const place = own ?? innermost;
+  const kind = place === undefined ? error.name : `${error.name} in ${functionOf(place)}`;
+  return new Breakdown(kind, message, stacksOf(String(error), frames));
+}
+
+function framesOf(stack = ''): readonly string[] {
+  return stack.split(/\n\s+at /).slice(1);
+}
+
+function stacksOf(title: string, frames: readonly string[]): readonly Stack[] {
+  const shown = frames.filter((frame) => !isOfNode(frame) && !isOfKit(frame)).map(withRelativePath);
+  return shown.length === 0 ? [] : [{ title, frames: shown }];
+}
+
+/** Built-in functions such as `Array.map` have no file. */
+function isOfNode(frame: string): boolean {
+  return /\bnode:|<anonymous>(?::\d+:\d+)?\)?$|\(index \d+\)$/.test(frame);
+}
+
+function isOfKit(frame: string): boolean {
+  if (frame.includes('fake-timers')) return true;
+  return callers.some((folder) => frame.includes(folder)) && !frame.includes('.test.');
+}
+
+/** A report must not depend on where the project lies. */
+function withRelativePath(frame: string): string {
+  return frame.replace(`${pathToFileURL(process.cwd()).href}/`, '').replace(process.cwd() + sep, '');
+}
+
+/** The name of a frame's function, or of its file if the function has none. */
+function functionOf(frame: string): string {
+  const [, name] = /^(?:async )?(.+?)(?: \[as .+\])? \(/.exec(frame) ?? [];
+  return name ?? basename(frame).replace(/(?::\d+)+$/, '');
+}

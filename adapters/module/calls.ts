@@ -1,0 +1,193 @@
+/** Calls the user's code, and gives up on a call that does not return: at its own limit, or at the time limit of the run. */
+import { performance } from 'node:perf_hooks';
+import { TargetError } from '../adapter.ts';
+import { realNow, realSetTimeout } from '../realTime.ts';
+import { thrownBy, unanswered } from './blame.ts';
+import { beat, isEndingCode, startWatchdog, TICK_MS } from './watchdog.ts';
+
+const VARIABLE = 'TABLETPROOF_ANSWER_TIMEOUT_MS';
+
+/** How long a call may take on a virtual clock, and where it may have to wait for real servers. */
+export const limitsMs = { virtual: 10_000, real: 300_000 };
+
+/**
+ * A call that has hung once gets only this share of its limit from then on, since shrinking makes it hang many more times. So does
+ * any call once the time of the run is over. Both still get some multiple of the slowest answer so far.
+ */
+const SHORT_SHARE = 1 / 30;
+const SLOWEST_FACTOR = 10;
+
+/** The wall clock, and the time in which this process has either worked or had nothing to do. A busy machine slows the latter down. */
+interface Moment {
+  readonly wallMs: number;
+  readonly ownMs: number;
+}
+
+/** More time for one call. */
+interface Allowance {
+  /** What the command is meant to wait. */
+  readonly waitMs?: number;
+  /** What it may take beyond the limit, unless the time of the run is over. */
+  readonly extraMs?: number;
+}
+
+interface Pending extends Allowance {
+  readonly calls: Calls;
+  /** Such as `apply load`. */
+  readonly name: string;
+  readonly reject: (error: TargetError) => void;
+  /** When a tick first saw it. Most calls return before that, and cost no look at the clock. */
+  since?: Moment;
+  /** Why the watchdog is ending it. */
+  ending?: TargetError | undefined;
+}
+
+const pending = new Set<Pending>();
+let isTicking = false;
+
+/** The calls of one adapter. */
+export class Calls {
+  #endMs = Number.POSITIVE_INFINITY;
+  readonly #limitMs: number;
+  readonly #hung = new Set<string>();
+  #slowestMs = 0;
+  /** Ends the synchronous run that is under way. */
+  #rejectRun: Pending['reject'] | undefined;
+
+  constructor(usualMs: number) {
+    const givenMs = Number(process.env[VARIABLE]);
+    this.#limitMs = givenMs > 0 ? givenMs : usualMs;
+  }
+
+  /** @param endMs when the run must be over, as `performance.now()` counts. */
+  endBy(endMs: number): void {
+    this.#endMs = endMs;
+  }
+
+  /** @throws TargetError when the code throws or does not return. */
+  make<T>(name: string, call: () => T | Promise<T>, allowance?: Allowance): Promise<T> {
+    startWatchdog(interrupt, rejectEnded);
+    return new Promise((resolve, reject) => {
+      const made: Pending = { calls: this, name, reject, ...allowance };
+      pending.add(made);
+      beat(true);
+      keepTicking();
+      const answered = (value: T): void => {
+        this.#noteAnswer(made);
+        resolve(value);
+      };
+      // The code starts on a stack of its own, so that the watchdog can end it without ending its caller.
+      Promise.resolve()
+        .then(call)
+        .then(answered, (error: unknown) => giveUp(made, thrownBy(name, error)));
+    });
+  }
+
+  /** The same for code that answers at once. It can be given up on only within `around`. */
+  makeAtOnce<T>(name: string, call: () => T): T {
+    const made = this.#rejectRun && { calls: this, name, reject: this.#rejectRun };
+    if (made) pending.add(made);
+    if (made) beat(true);
+    try {
+      return call();
+    } catch (error) {
+      throw thrownBy(name, error);
+    } finally {
+      if (made) this.#noteAnswer(made);
+    }
+  }
+
+  /** Does synchronous work on a stack of its own, so that the watchdog can end it in the middle of a `makeAtOnce`. */
+  async around(run: () => void): Promise<void> {
+    startWatchdog(interrupt, rejectEnded);
+    // The watchdog's message does not keep the process alive.
+    keepTicking();
+    try {
+      await new Promise<void>((resolve, reject) => {
+        const start = (): void => {
+          this.#rejectRun = reject;
+          run();
+        };
+        Promise.resolve().then(start).then(resolve, reject);
+      });
+    } finally {
+      this.#rejectRun = undefined;
+    }
+  }
+
+  /** Gives up on all its calls that are under way. */
+  abandon(error: TargetError): void {
+    for (const each of pending) if (each.calls === this) giveUp(each, error);
+  }
+
+  /** Why a call is not waited for any longer; undefined while it is. */
+  overdue({ name, waitMs = 0, extraMs = 0 }: Pending, since: Moment, stack?: string): TargetError | undefined {
+    const tookMs = spentSince(since) - waitMs;
+    const shortMs = Math.min(this.#limitMs, Math.max(SHORT_SHARE * this.#limitMs, SLOWEST_FACTOR * this.#slowestMs));
+    if (tookMs - extraMs >= (this.#hung.has(name) ? shortMs : this.#limitMs)) {
+      this.#hung.add(name);
+      return unanswered(name, `the kit waits ${this.#limitMs / 1000} s (${VARIABLE} allows more)`, stack);
+    }
+    if (realNow() < this.#endMs || tookMs < Math.max(shortMs, this.#limitMs / 10)) return undefined;
+    const seconds = ((realNow() - since.wallMs) / 1000).toFixed(0);
+    return new TargetError('timeout', `the time is over, and the adapter's ${name} has not answered for ${seconds} s`);
+  }
+
+  #noteAnswer(call: Pending): void {
+    const { since, waitMs = 0, extraMs } = call;
+    if (forget(call) && since !== undefined && extraMs === undefined)
+      this.#slowestMs = Math.max(this.#slowestMs, spentSince(since) - waitMs);
+  }
+}
+
+function now(): Moment {
+  const { user, system } = process.cpuUsage();
+  return { wallMs: realNow(), ownMs: performance.nodeTiming.idleTime + (user + system) / 1000 };
+}
+
+function spentSince({ wallMs, ownMs }: Moment): number {
+  const moment = now();
+  return Math.min(moment.wallMs - wallMs, moment.ownMs - ownMs);
+}
+
+function overdue(call: Pending, stack?: string): TargetError | undefined {
+  call.since ??= now();
+  return call.calls.overdue(call, call.since, stack);
+}
+
+/** The timer also keeps the process alive, which would end without a word if a call waited for nothing at all. */
+function keepTicking(): void {
+  if (!isTicking) realSetTimeout(tick, TICK_MS);
+  isTicking = true;
+}
+
+function tick(): void {
+  isTicking = false;
+  if (pending.size > 0) keepTicking();
+  beat(pending.size > 0);
+  if (isEndingCode()) return;
+  for (const call of pending) {
+    const error = overdue(call);
+    if (error !== undefined) giveUp(call, error);
+  }
+}
+
+function interrupt(stack: string | undefined): TargetError | undefined {
+  for (const call of pending) call.ending = overdue(call, stack);
+  return [...pending].find(({ ending }) => ending !== undefined)?.ending;
+}
+
+function rejectEnded(): void {
+  for (const call of pending) if (call.ending !== undefined) giveUp(call, call.ending);
+}
+
+function giveUp(call: Pending, error: TargetError): void {
+  forget(call);
+  call.reject(error);
+}
+
+function forget(call: Pending): boolean {
+  const wasPending = pending.delete(call);
+  beat(pending.size > 0);
+  return wasPending;
+}
