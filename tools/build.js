@@ -76,6 +76,8 @@ async function finish(fresh) {
   const { bundle } = await import('./bundle.js');
   for (const path of sources) {
     if (basename(path) === 'bundled.ts') await bundle(join(root, path), join(fresh, dirname(path), 'bundled.js'));
+    if (basename(path) === 'precompiled.ts')
+      (await import('./precompile.js')).precompile(join(root, dirname(path)), join(fresh, dirname(path)));
     // The user's JDK compiles the Java, and the user's engine builds the image.
     if (/\.(java|groovy|gz|Dockerfile|sh)$/.test(path)) cpSync(join(root, path), join(fresh, path));
   }
@@ -120,7 +122,7 @@ function sourceFiles() {
 function fingerprint() {
   const hash = createHash('sha256');
   const settings = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
-  const tools = ['build', 'link', 'bundle', 'trim'].map((name) => `tools/${name}.js`);
+  const tools = ['build', 'link', 'bundle', 'precompile', 'trim'].map((name) => `tools/${name}.js`);
   for (const path of [...settings, ...tools, ...sourceFiles()]) {
     hash
       .update(`${path}\0`)

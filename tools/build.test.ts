@@ -25,7 +25,7 @@ function start(): { readonly code: number | null; readonly out: string; readonly
 }
 
 test('a clone always runs what its sources say now', { tags: 'long' }, () => {
-  for (const tool of ['tools/build.js', 'tools/link.js', 'tools/bundle.js', 'tools/trim.js'])
+  for (const tool of ['tools/build.js', 'tools/link.js', 'tools/bundle.js', 'tools/precompile.js', 'tools/trim.js'])
     cpSync(join(root, tool), join(folder, tool));
   expect(start()).toMatchObject({ code: 78, err: 'tabletproof: run `npm ci` in this clone first\n' });
   mkdirSync(join(folder, 'node_modules'));

@@ -1,36 +1,45 @@
 // @ts-check
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 
 /**
- * The folders in which a campaign spends its time, by the module that they become. The adapters stand between the two. No file there may
- * ask where it lies (`import.meta`).
+ * The large modules, each with the folders that go into it. They import only those above them. Of a folder in `used`, only the files go in
+ * that the entry points load in any case.
  */
-const linked = { 'model/linked': ['model'], 'engine/linked': ['properties', 'engine'] };
+const linked = [
+  { name: 'model/linked', whole: ['model'], used: [] },
+  { name: 'adapters/linked', whole: [], used: ['adapters'] },
+  { name: 'engine/linked', whole: ['properties', 'engine'], used: [] },
+  { name: 'reports/linked', whole: [], used: ['fixtures', 'reports'] },
+];
+
+/** The build replaces these files afterwards. */
+const replaced = ['bundled.ts', 'precompiled.ts'];
+
+/** What a test of the user's imports. */
+const entryPoints = ['index.ts', join('cli', 'vitest.ts')];
 
 /** Without comments: editors show those of the declarations. */
 const output = { sourcemap: true, sourcemapExcludeSources: true, comments: false };
 
 /**
- * Compiles each source to a module at the same path. Those of the linked folders only export from one of two large modules:
- * calls within a module are cheaper than calls between modules, and every thread starts sooner.
+ * Compiles each source to a module at the same path. Those of the linked folders only export from one of a few large modules:
+ * calls within a module are cheaper than calls between modules, and loading a file costs more than running most of them.
  *
  * @param {string} root where the sources are.
  * @param {string} dist where the output goes.
  * @param {string[]} sources the TypeScript files, relative to `root`.
  */
 export async function link(root, dist, sources) {
-  /** @param {string | undefined} name */
-  const entriesOf = (name) =>
-    Object.fromEntries(
-      sources
-        .filter((path) => linkedNameOf(path) === name)
-        .map((path) => [path.replaceAll(sep, '/').replace(/\.ts$/, ''), join(root, path)]),
-    );
+  const roots = sources.filter((path) => entryPoints.includes(path) || linked.some(({ whole }) => isIn(path, whole)));
+  const loaded = loadedBy(root, roots);
+  /** @param {string[]} paths */
+  const entriesOf = (paths) =>
+    Object.fromEntries(paths.map((path) => [path.replaceAll(sep, '/').replace(/\.ts$/, ''), join(root, path)]));
   const builds = await Promise.all([
-    compileEach(dist, entriesOf(undefined)),
-    ...Object.keys(linked).map((name) => linkInto(root, dist, name, entriesOf(name))),
+    compileEach(dist, entriesOf(sources.filter((path) => !loaded.has(path)))),
+    linkTogether(root, dist, entriesOf([...loaded].sort())),
   ]);
   const chunks = builds.flatMap((each) => each.output).filter((each) => each.type === 'chunk');
   for (const { fileName, code } of chunks)
@@ -65,17 +74,40 @@ function compileEach(dist, input) {
 
 /**
  * @param {string} root
+ * @param {string[]} paths of sources, relative to `root`.
+ * @returns {Set<string>} these, and all that they import before they run.
+ */
+function loadedBy(root, paths) {
+  const loaded = new Set(paths);
+  // The loop also visits what it adds. An import of a file that is not there stands in a template of code.
+  for (const path of loaded) {
+    const text = readFileSync(join(root, path), 'utf8');
+    for (const [, imported = ''] of text.matchAll(/^(?:import|export) (?!type )[^;=(]*?'(\.[^']*\.ts)';/gm))
+      if (!replaced.includes(basename(imported)) && existsSync(join(root, dirname(path), imported)))
+        loaded.add(join(dirname(path), imported));
+  }
+  return loaded;
+}
+
+/**
+ * One build for all of them, so that they import straight from the large modules.
+ *
+ * @param {string} root
  * @param {string} dist
- * @param {string} name
  * @param {Record<string, string>} input
  */
-function linkInto(root, dist, name, input) {
+function linkTogether(root, dist, input) {
+  const files = new Set(Object.values(input));
+  const groups = linked.map(({ name }) => ({
+    name,
+    test: (/** @type {string} */ id) => linkedNameOf(relative(root, id)) === name,
+  }));
   return build({
     input,
     platform: 'node',
     preserveEntrySignatures: 'strict',
-    external: (id, _importer, isResolved) =>
-      !isRuntime(id) && (isResolved ? linkedNameOf(relative(root, id)) !== name : isPackage(id)),
+    external: (id, _importer, isResolved) => !isRuntime(id) && (isResolved ? !files.has(id) : isPackage(id)),
+    plugins: [keepingUrls(root)],
     output: {
       ...output,
       dir: dist,
@@ -83,15 +115,67 @@ function linkInto(root, dist, name, input) {
       topLevelVar: true,
       minifyInternalExports: false,
       chunkFileNames: '[name].js',
-      codeSplitting: { groups: [{ name }] },
-      paths: (id) => (isPackage(id) ? id : `./${relative(root, id).replaceAll(sep, '/').replace(/\.ts$/, '.js')}`),
+      codeSplitting: { groups },
+      paths: (id) => (isPackage(id) ? id : `./${builtPathOf(root, id)}`),
     },
   });
 }
 
-/** @param {string} path of a source, relative to the root. */
+/**
+ * Gives a linked file the `import.meta.url` that it would have by itself. Each large module lies one folder deep.
+ *
+ * @param {string} root
+ * @returns {import('rolldown').Plugin}
+ */
+function keepingUrls(root) {
+  return {
+    name: 'keeping urls',
+    transform: {
+      filter: { code: 'import.meta' },
+      handler(code, id) {
+        if (linkedNameOf(relative(root, id)) === undefined) return null;
+        /** @type {{ start: number, end: number }[]} */
+        const places = [];
+        // Texts may hold the same words, so the places are taken from the syntax tree.
+        JSON.stringify(this.parse(code, { lang: 'ts' }), (_key, node) => {
+          if (node?.type === 'MetaProperty' && node.meta.name === 'import') places.push(node);
+          return typeof node === 'bigint' ? undefined : node;
+        });
+        const meta = `({ url: new URL('../${builtPathOf(root, id)}', import.meta.url).href })`;
+        const rewritten = places.reduceRight(
+          (text, { start, end }) => text.slice(0, start) + meta + text.slice(end),
+          code,
+        );
+        return { code: rewritten, map: null };
+      },
+    },
+  };
+}
+
+/**
+ * @param {string} root
+ * @param {string} source
+ */
+function builtPathOf(root, source) {
+  return relative(root, source).replaceAll(sep, '/').replace(/\.ts$/, '.js');
+}
+
+/**
+ * The files that import vitest stay apart, since only tests can load it.
+ *
+ * @param {string} path of a source, relative to the root.
+ */
 function linkedNameOf(path) {
-  return Object.entries(linked).find(([, folders]) => folders.some((folder) => path.startsWith(folder + sep)))?.[0];
+  if (path.split(sep).includes('vitest')) return undefined;
+  return linked.find(({ whole, used }) => isIn(path, [...whole, ...used]))?.name;
+}
+
+/**
+ * @param {string} path
+ * @param {string[]} folders
+ */
+function isIn(path, folders) {
+  return folders.some((folder) => path.startsWith(folder + sep));
 }
 
 /** @param {string} id */

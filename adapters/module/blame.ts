@@ -4,11 +4,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { inspect, types } from 'node:util';
 import { Breakdown, NoAnswer, type Stack, TargetError } from '../adapter.ts';
 
-/** The folders of the kit whose code calls the user's. */
-const callers = ['../module/', '../stdio/', '../observing/', '../sleeping.', '../../engine/'].flatMap((path) => {
-  const url = new URL(path, import.meta.url);
-  return [url.href, fileURLToPath(url)];
-});
+/** The code of the kit that calls the user's. With source maps, a stack names the same places outside `dist`. */
+const callers = ['../module/', '../stdio/', '../observing/', '../sleeping.', '../linked.', '../../engine/']
+  .map((path) => new URL(path, import.meta.url))
+  .flatMap((url) => [url.href, fileURLToPath(url)])
+  .flatMap((place) => [place, place.replace(/[\\/]dist(?=[\\/](?:adapters|engine)[\\/])/, '')]);
 
 /** @param call what the kit had asked for, such as `apply load`. */
 export function thrownBy(call: string, error: unknown): TargetError {

@@ -1,8 +1,9 @@
-import type { ValidateFunction } from 'ajv/dist/2020.js';
+import type { Ajv2020, ValidateFunction } from 'ajv/dist/2020.js';
 import type { Flaw } from '../../model/util/flaw.ts';
 import { isObject } from '../../model/util/json.ts';
 import { schemaCompiler } from '../documents/schemaCompiler.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
+import { precompiled } from './precompiled.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };
 import type { Answers, WireShown } from './wireTypes.ts';
 
@@ -15,15 +16,18 @@ type Check<Name extends keyof Answers> = (
 /** Judges whether what a program answered has the form that belongs to the request. */
 export type Checks = { readonly [Name in keyof Answers]: Check<Name> };
 
-/** The checks of `stdio-answer.schema.json`. Each is compiled when it is first needed. */
+/** The checks of `stdio-answer.schema.json`. The built kit compiles one only to explain a wrong answer. */
 export function createChecks(): Checks {
-  // Every step is checked, so here inlining pays.
-  const ajv = schemaCompiler({ strictTypes: false, inlineRefs: true }).addSchema(schema);
+  let ajv: Ajv2020 | undefined;
   const checkOf = <Name extends keyof Answers>(name: Name): Check<Name> => {
     let validate: ValidateFunction | undefined;
     const fits = (value: unknown, passed: WireShown | undefined): value is Answers[Name] => {
+      const unchecked = passed === undefined ? value : withoutListsOf(passed, value);
+      if (precompiled[name]?.(unchecked) === true) return true;
+      // Every step is checked, so here inlining pays.
+      ajv ??= schemaCompiler({ strictTypes: false, inlineRefs: true }).addSchema(schema);
       validate ??= ajv.compile({ $ref: `${schema.$id}#/$defs/${name}` });
-      return validate(passed === undefined ? value : withoutListsOf(passed, value));
+      return validate(unchecked);
     };
     return (value, passed) => (fits(value, passed) ? { value } : { flaw: firstFlaw(validate?.errors) });
   };
