@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # Makes images from the programs of this machine, for an engine that reaches no registry. Each has the name of the
-# published image that examples/systems/compose uses, and does what that image documents, as far as the examples need it.
+# published image that examples/systems/compose uses, and imitates what that image does at a first start.
+# Where a registry can be reached, published.sh pulls the images instead.
 # usage: standIns.sh [base|valkey|etcd|minio|mariadb|postgres]...   Run it only on an engine of withEngine.sh.
 set -euo pipefail
 : "${DOCKER_HOST:?name the engine, whose images of these names are replaced}"
 root=$(mktemp -d)
+start='ENTRYPOINT ["docker-entrypoint.sh"]'
 trap 'rm -rf "$root"' EXIT
 
 # Copies programs with their libraries. Those of a conda prefix go to /usr/lib, where its programs look for them.
@@ -40,10 +42,9 @@ finish() {
   tar --directory "$root" --numeric-owner --create . | docker import "${changes[@]}" - "$image" >/dev/null
 }
 
-# The script on standard input becomes /usr/bin/entrypoint.
 entrypoint() {
-  { echo '#!/bin/sh -e' && cat; } >"$root/usr/bin/entrypoint"
-  chmod +x "$root/usr/bin/entrypoint"
+  cat "$(dirname "$0")"/entryPoints/{common,"$1"}.sh >"$root/usr/bin/docker-entrypoint.sh"
+  chmod +x "$root/usr/bin/docker-entrypoint.sh"
 }
 
 base() {
@@ -57,12 +58,8 @@ valkey() {
   begin valkey
   add valkey-server valkey-cli grep
   chown 999:999 "$root/data"
-  # As in the published image, clients of other hosts need no password.
-  entrypoint <<'END'
-[ "$1" = valkey-server ] || exec "$@"
-exec "$@" --protected-mode no
-END
-  finish valkey/valkey:9 'USER valkey' 'WORKDIR /data' 'ENTRYPOINT ["entrypoint"]'
+  entrypoint valkey
+  finish valkey/valkey:9 'USER valkey' 'WORKDIR /data' "$start" 'CMD ["valkey-server"]'
 }
 
 etcd() {
@@ -81,66 +78,36 @@ minio() {
 
 mariadb() {
   begin mysql
-  add mariadbd mariadb mariadb-dump
+  add mariadbd mariadb mariadb-dump gunzip gzip
   mkdir -p "$root"/{run/mysqld,var/lib/mysql,etc/mysql/conf.d}
   printf '%s\n' '[mysqld]' skip-name-resolve innodb-log-file-size=8M innodb-buffer-pool-size=32M innodb-use-native-aio=0 \
     '!includedir /etc/mysql/conf.d' >"$root/etc/mysql/my.cnf"
   mariadb-install-db --no-defaults --datadir="$root/usr/seed" --innodb-log-file-size=8M --skip-test-db --skip-name-resolve \
     --auth-root-authentication-method=normal >/dev/null
   chown -R 999:999 "$root"/{run/mysqld,var/lib/mysql,usr/seed}
-  entrypoint <<'END'
-case $1 in -* | '') set -- mariadbd "$@" ;; esac
-[ "$1" = mariadbd ] || exec "$@"
-if [ ! -d /var/lib/mysql/mysql ]; then
-  cp -a /usr/seed/. /var/lib/mysql
-  password=${MARIADB_ROOT_PASSWORD-${MYSQL_ROOT_PASSWORD-}}
-  cat >/tmp/init.sql <<SQL
-SET sql_log_bin = 0;
-ALTER USER root@localhost IDENTIFIED BY '$password';
-CREATE USER root@'%' IDENTIFIED BY '$password';
-GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
-SET sql_log_bin = 1;
-SQL
-  # As in the published image, this goes into the binary log, and so waits for a semi-synchronous replica.
-  database=${MARIADB_DATABASE-${MYSQL_DATABASE-}}
-  [ -z "$database" ] || echo "CREATE DATABASE IF NOT EXISTS $database;" >>/tmp/init.sql
-  set -- "$@" --init-file=/tmp/init.sql
-fi
-exec setpriv --reuid=999 --regid=999 --clear-groups "$@"
-END
-  finish mariadb:10.11 'VOLUME /var/lib/mysql' 'ENTRYPOINT ["entrypoint"]'
+  entrypoint mariadb
+  finish mariadb:10.11 'VOLUME /var/lib/mysql' "$start" 'CMD ["mariadbd"]'
 }
 
 postgres() {
-  local bin container
+  local bin name container programs=(postgres initdb pg_basebackup pg_dump pg_isready pg_receivewal psql)
   begin postgres
   # Debian keeps the server off the PATH.
   bin=$(dirname "$(realpath "$(PATH=/usr/lib/postgresql/15/bin:$PATH type -P postgres)")")
-  add "$bin"/{postgres,initdb,pg_basebackup,pg_dump,pg_receivewal,psql} bash date gunzip gzip mv sync
+  add "${programs[@]/#/$bin/}" bash date grep gunzip gzip mv sync
   # These programs find their other files by their own path.
   mkdir -p "$root$bin" "$root"/{var/run/postgresql,var/lib/postgresql/data}
-  for name in postgres initdb pg_basebackup pg_dump pg_receivewal psql; do mv "$root/usr/bin/$name" "$root$bin" && ln -s "$bin/$name" "$root/usr/bin"; done
+  for name in "${programs[@]}"; do mv "$root/usr/bin/$name" "$root$bin" && ln -s "$bin/$name" "$root/usr/bin"; done
   cp -r --parents "$(dirname "$bin")"/lib/*.so /usr/share/postgresql /usr/share/zoneinfo "$root"
   chown -R 999:999 "$root"/var/{run,lib}/postgresql
-  entrypoint <<'END'
-case $1 in -* | '') set -- postgres "$@" ;; esac
-[ "$1" = postgres ] || exec "$@"
-if [ "$(id -u)" = 0 ]; then
-  chown 999:999 "$PGDATA"
-  exec setpriv --reuid=999 --regid=999 --clear-groups entrypoint "$@"
-fi
-if [ ! -e "$PGDATA/PG_VERSION" ]; then
-  echo "$POSTGRES_PASSWORD" >/tmp/password
-  initdb --username "${POSTGRES_USER:-postgres}" --pwfile /tmp/password --no-locale
-  echo "listen_addresses = '*'" >>"$PGDATA/postgresql.conf"
-  echo 'host all all all scram-sha-256' >>"$PGDATA/pg_hba.conf"
-fi
-exec "$@"
-END
-  finish postgres:15 'ENV PGDATA=/var/lib/postgresql/data' 'VOLUME /var/lib/postgresql/data' 'ENTRYPOINT ["entrypoint"]'
-  # An import cannot set the signal.
-  container=$(docker create --stop-signal SIGINT postgres:15)
-  docker commit "$container" postgres:15 >/dev/null
+  entrypoint postgres
+  finish postgres:bare "$start" 'CMD ["postgres"]'
+  # An import cannot set the signal. The second image has the same server, in the folders of release 18.
+  container=$(docker create --stop-signal SIGINT postgres:bare)
+  docker commit --change 'ENV PGDATA=/var/lib/postgresql/data' --change 'VOLUME /var/lib/postgresql/data' \
+    "$container" postgres:15 >/dev/null
+  docker commit --change 'ENV PGDATA=/var/lib/postgresql/18/docker' --change 'VOLUME /var/lib/postgresql' \
+    "$container" postgres:18 >/dev/null
   docker rm --volumes "$container" >/dev/null
 }
 

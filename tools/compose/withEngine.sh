@@ -21,7 +21,11 @@ fi
 export DOCKER_HOST=unix://$folder/docker.sock DOCKER_CONFIG=$folder/client TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1
 export TABLETPROOF_TEST_ENGINE=1
 unset DOCKER_CONTEXT
-echo "{ \"deprecated-key-path\": \"$folder/key.json\" }" >"$folder/daemon.json"
+# Docker 20 would write a key to /etc/docker, and later releases refuse the setting that moves it.
+case $(dockerd --version) in
+  'Docker version 20.'*) echo "{ \"deprecated-key-path\": \"$folder/key.json\" }" ;;
+  *) echo '{}' ;;
+esac >"$folder/daemon.json"
 dockerd --host "$DOCKER_HOST" --config-file "$folder/daemon.json" --data-root "$folder/data" --exec-root /run/engine \
   --pidfile /run/engine.pid >"$folder/engine.log" 2>&1 &
 engine=$!

@@ -24,7 +24,7 @@ x-valkey: &valkey
   image: ${IMAGE}
   restart: always
   environment: { VALKEY_PASSWORD: "\${PASSWORD}" }
-  entrypoint: [sh, -c, 'echo "password $$VALKEY_PASSWORD"; exec entrypoint "$$@" --requirepass "$$VALKEY_PASSWORD" --masterauth "$$VALKEY_PASSWORD"', sh]
+  entrypoint: [sh, -c, 'echo "password $$VALKEY_PASSWORD"; exec docker-entrypoint.sh "$$@" --requirepass "$$VALKEY_PASSWORD" --masterauth "$$VALKEY_PASSWORD"', sh]
 services:
   primary:
     <<: *valkey
