@@ -1,4 +1,5 @@
 import { type CampaignOptions, type CampaignResult, runCampaign as run } from '../engine/index.ts';
+import { redactorOfEnvironment, withoutSecrets } from './secrets.ts';
 import { sourcesLackedBy } from './targets/scenarioSources.ts';
 
 /**
@@ -6,6 +7,10 @@ import { sourcesLackedBy } from './targets/scenarioSources.ts';
  * reached; then each failure is shrunk. A property that fails keeps its first failure of each kind, and the others go on being checked.
  */
 export async function runCampaign(given: CampaignOptions): Promise<CampaignResult> {
+  return withoutSecrets(await runWithBaseline(given), redactorOfEnvironment());
+}
+
+async function runWithBaseline(given: CampaignOptions): Promise<CampaignResult> {
   const options = { ...given, targetSources: await sourcesLackedBy(given.adapter) };
   const { baseline } = options;
   if (baseline === undefined) return run(options);

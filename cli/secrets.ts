@@ -11,12 +11,18 @@ import type {
 } from '../engine/index.ts';
 import type { Interruption } from '../engine/search/index.ts';
 import type { Outcome } from '../model/scenario.ts';
+import { isOrdinary, redactor, secretsIn } from '../reports/redactor.ts';
 import type { Redact } from '../reports/text.ts';
 
-export { redactor } from '../reports/redactor.ts';
+export { redactor };
 
 /** The password of a MySQL target that is not in its URL. */
 export const PASSWORD_VARIABLE = 'TABLETPROOF_MYSQL_PASSWORD';
+
+/** Hides the secrets of the kit's environment, which the user's code and programs inherit, and may repeat in an error. */
+export function redactorOfEnvironment(): Redact {
+  return redactor(secretsIn(process.env).filter((secret) => !isOrdinary(secret)));
+}
 
 /** A result in which nothing that the target said holds a secret: a system may repeat what it was told. */
 export function withoutSecrets(result: CampaignResult, redact: Redact): CampaignResult {

@@ -6,6 +6,7 @@ import { addedConfiguration } from '../../extensions/simulation/launching/config
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { FRONTEND_LOG, MOST_FRONTENDS } from '../../reports/logs.ts';
+import { isOrdinary, secretsIn } from '../../reports/redactor.ts';
 import { plain } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -130,6 +131,12 @@ function configurationIn(path: string): readonly string[] {
   return asUsage(() => addedConfiguration(readTextFile(path).split('\n'), path));
 }
 
+/** Reports quote the configuration, which may have the keys of a store. Names such as `max_short_key_size` have a number. */
+function secretsOfConfiguration(lines: readonly string[]): readonly string[] {
+  const settings = lines.map((line) => /^\s*(\S+?)\s*=\s*(.*?)\s*$/.exec(line)?.slice(1) ?? []);
+  return secretsIn(Object.fromEntries(settings)).filter((secret) => !isOrdinary(secret));
+}
+
 /** What is wrong with the name of a target is the user's to correct. The messages repeat no password. */
 function asUsage<T>(read: () => T): T {
   try {
@@ -215,7 +222,7 @@ async function opened(
   const { access, version, logs, remarks, close } = adapter;
   return {
     adapter: { ...adapter, target: adapter.stepping === undefined ? name : withVirtualClock(name) },
-    redact: redactor([access.password, ...secretsOf(store)]),
+    redact: redactor([access.password, ...secretsOf(store), ...secretsOfConfiguration(configuration)]),
     leftOut:
       'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 5m',
     release: profileOfRelease(version, release).name,

@@ -5,6 +5,7 @@ import { didYouMean } from '../../model/util/closest.ts';
 import { asTargetKind, caseTargets } from '../cases/targets.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
+import { redactorOfEnvironment } from '../secrets.ts';
 import { clusterTargets } from './cluster.ts';
 import { containerTargets } from './containers.ts';
 import { withDiskFaults } from './diskFaults.ts';
@@ -55,6 +56,16 @@ export function parseTarget(text: string, env: Io['env']): TargetSpec {
   throw new UsageError(`unknown target '${shown}'${hint}`);
 }
 
+/** The environment is read after the opening, since an adapter may load a `.env` into it. */
+async function openedWithoutSecrets(spec: TargetSpec, profile: Profile, wishes: TargetWishes): Promise<OpenTarget> {
+  const target = await spec.open(profile, wishes).catch((error: unknown) => {
+    if (error instanceof Error) error.message = redactorOfEnvironment()(error.message);
+    throw error;
+  });
+  const ofEnvironment = redactorOfEnvironment();
+  return { ...target, redact: (text) => ofEnvironment(target.redact(text)) };
+}
+
 /**
  * Connects to a target.
  *
@@ -75,7 +86,7 @@ export async function openTarget(
     throw new UsageError(`testing ${spec.name} ${spec.harm}. Add --allow-destructive to allow that`);
   }
   const target = withDiskFaults(
-    withoutCommands(await spec.open(profile, wishes), wishes.without ?? []),
+    withoutCommands(await openedWithoutSecrets(spec, profile, wishes), wishes.without ?? []),
     wishes.diskFaults,
   );
   if (target.adapter.capabilities.has('virtualTime')) {

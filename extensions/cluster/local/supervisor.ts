@@ -3,6 +3,7 @@ import { Server, Socket } from 'node:net';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
+import { LONGEST_TAIL } from '../../host/processes/output.ts';
 import type { Launch } from './preflight.ts';
 import type { Given, Message, OrderName, Reply, Result, SupervisorFiles } from './supervisor/orders.ts';
 
@@ -49,7 +50,7 @@ export class Supervisor {
     const child = spawn(first, words, { env, detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     let printed = '';
     child.stderr?.on('data', (chunk) => {
-      printed += chunk;
+      printed = `${printed}${chunk}`.slice(-LONGEST_TAIL);
     });
     child.on('message', (message: Message, handle?: Socket | Server) => this.#hear(message, handle));
     this.#child = child;

@@ -13,7 +13,7 @@ import {
 import type { Readable, Writable } from 'node:stream';
 import { durations } from '../durations.ts';
 import { lastMessages } from './quoting.ts';
-import { redact } from './secrets.ts';
+import { redactOutput } from './secrets.ts';
 
 /** A command that has been started. */
 export interface Running {
@@ -105,7 +105,7 @@ export function endOf({ exitCode, signalCode }: ChildProcess): string {
 
 /** The end of a program's output without secrets, to be appended to a sentence. */
 export function lastLines(output: string): string {
-  const end = lastMessages(redact(output.slice(-LONGEST_TAIL)))
+  const end = lastMessages(redactOutput(output.slice(-LONGEST_TAIL)))
     .join(' | ')
     .slice(-800);
   return end === '' ? '' : `: ${end}`;

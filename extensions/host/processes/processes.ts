@@ -17,7 +17,7 @@ import type { Launching, Nemesis } from './host.ts';
 import { EndlessOutput, endOf, endOfOutput, isRunning, Logs, lastLines, tailOf, wholeOutput } from './output.ts';
 import { askToEnd, killDaemons, signalTogether, untilAll } from './processTree.ts';
 import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
-import { noteSecrets } from './secrets.ts';
+import { noteSecrets, redactOutput } from './secrets.ts';
 
 /** What a driver says of all its processes. */
 export interface ProcessesOptions {
@@ -157,7 +157,8 @@ export class Processes implements Resource {
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
-    return [...this.#launches.keys()].map((name) => ({ name, text: tailOf(`${this.#pathOf(name)}.log`) }));
+    const textOf = (name: string): string => redactOutput(tailOf(`${this.#pathOf(name)}.log`));
+    return [...this.#launches.keys()].map((name) => ({ name, text: textOf(name) }));
   }
 
   crashes(): readonly string[] {

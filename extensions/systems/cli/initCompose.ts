@@ -12,6 +12,7 @@ import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
 import { type ComposeFiles, expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
 import { SWITCH_OVER } from '../compose/file/switchovers.ts';
+import { writtenLaunches } from '../compose/file/written.ts';
 import { checkMerged } from './checkCompose.ts';
 
 /** The files to write, and what to tell the user then. */
@@ -73,7 +74,8 @@ export async function composeStart(given: string | undefined, folder: string): P
       advice: [`${target} has its block already`, ...(await obstaclesIn(merged)), command(own)],
     };
 
-  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles);
+  const writtenOf = await writtenLaunches({ ...merged, project: merged.allProfiles ?? project });
+  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, writtenOf);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
   const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
   const advice =

@@ -12,6 +12,7 @@ import { durations } from '../../host/durations.ts';
 import { endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
 import { Processes } from '../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
+import { noteSecretsOfFile } from '../../host/processes/settings.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -158,6 +159,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
   const file = { ...readAs(storeFile, path), ...changes };
   const folder = dirname(resolve(path));
   const { setup, compact, budget, strictPosix, serverVersion, notPromised } = file;
+  noteSecretsOfFile([file.write, file.read, setup, compact], file.env ?? {}, folder);
   // A setup may build a program in the folder, which all open systems share.
   const setups = new Turns();
   return async () => {

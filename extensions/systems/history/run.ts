@@ -9,7 +9,7 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { isObject } from '../../../model/util/json.ts';
 import { clip, type Redact } from '../../../reports/text.ts';
 import { durations } from '../../host/durations.ts';
-import { redact as redactSecrets } from '../../host/processes/secrets.ts';
+import { redactOutput, redact as redactSecrets } from '../../host/processes/secrets.ts';
 import type { CheckContext, View } from './checker.ts';
 import { type Checking, noObservations, type Observations } from './checking.ts';
 import type { Call, HistoryEvent, Reply, Untimed } from './events.ts';
@@ -57,13 +57,14 @@ export function within<T>(ms: number, work: () => T | Promise<T>, signal?: Abort
   });
 }
 
-/** The message of an error with those of its causes. `fetch` and `Promise.any` say nothing useful without them. */
+/** The message of an error with those of its causes, without secrets. `fetch` and `Promise.any` say nothing useful without them. */
 export function withCauses(error: unknown, depth = 3): string {
-  if (!(error instanceof Error) || depth === 0) return messageOf(error);
+  if (!(error instanceof Error) || depth === 0) return redactOutput(messageOf(error));
   const causes: readonly unknown[] = error instanceof AggregateError ? error.errors : [error.cause];
   const told = new Set(causes.flatMap((cause) => (cause ? withCauses(cause, depth - 1) : [])));
-  const further = [...told].filter((text) => !error.message.includes(text));
-  return [error.message, further.join(', ')].filter(Boolean).join(': ');
+  const own = redactOutput(error.message);
+  const further = [...told].filter((text) => !own.includes(text));
+  return [own, further.join(', ')].filter(Boolean).join(': ');
 }
 
 /** Why a call gave no answer within `ms`. */

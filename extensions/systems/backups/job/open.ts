@@ -9,6 +9,7 @@ import { readAs, readTextFile } from '../../../../fixtures/fileForm.ts';
 import { durations } from '../../../host/durations.ts';
 import { Processes } from '../../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../../host/processes/secrets.ts';
+import { noteSecretsOfFile } from '../../../host/processes/settings.ts';
 import type { OpenSystem } from '../../scenarios/driver.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { omissibleSorts } from '../data.ts';
@@ -52,6 +53,7 @@ export function backupJob(path: string): OpenSystem<Backups> {
     warnings.add(warning);
   };
   const loaded = { job, folder: dirname(resolve(path)), placeOf };
+  noteSecretsOfFile([...commandsOf(job), ...Object.values(job.paths ?? {})], job.env ?? {}, loaded.folder);
   const siblings = { haveWorked: false };
   const openWith = (choice: ClockChoice) => open(loaded, choice, siblings, warn);
   let choosing: Promise<ClockChoice> | undefined;
@@ -67,6 +69,10 @@ export function backupJob(path: string): OpenSystem<Backups> {
   };
 }
 
+function commandsOf(job: JobFile): readonly (string | undefined)[] {
+  return [job.setup, job.backup, job.list, job.restore, job.unlock, job.leftovers, job.writer];
+}
+
 async function open(
   loaded: LoadedJob,
   wanted: ClockChoice,
@@ -74,7 +80,7 @@ async function open(
   warn: (warning: string) => void,
 ): Promise<OpenJob> {
   const { job } = loaded;
-  noteSecretsOfCommands([job.setup, job.backup, job.list, job.restore, job.unlock, job.leftovers, job.writer], job.env);
+  noteSecretsOfCommands(commandsOf(job), job.env);
   const processes = new Processes();
   const { isMoved, library, problem: whyUnmoved } = await possibleOf(wanted, processes);
   const clock = new JobClock(isMoved, new Retention(retentionOf(job)).horizonDays, library);

@@ -1,6 +1,6 @@
 # The functions that both scripts of a finding have. The settings above them come from the store file.
 here=$(cd "$(dirname "$0")" && pwd)
-work=$(mktemp -d)
+work=$(mktemp -d) || exit 2
 limit=$(command -v timeout >/dev/null && echo "timeout -s KILL $limit_seconds")
 
 # Runs one of the commands in the folder of the program. The words in $tracer go before it.
@@ -55,10 +55,23 @@ judge() {
 
 set_up() { [ -z "$setup_command" ] || run "$setup_command" </dev/null; }
 
+# Prints the lines of supply.txt whose file or variable is still missing. usage: unsupplied FOLDER
+unsupplied() {
+  [ ! -e "$here/supply.txt" ] || while read -r sort name reason; do
+    if [ "$sort" = file ]; then [ -e "$1/$name" ]; else printenv "$name" >/dev/null; fi || echo "  $sort $name $reason"
+  done <"$here/supply.txt"
+}
+
 # A library that is missing must not pass for the failure, so the commands first have to work on an empty folder.
 # usage: find_program [FOLDER]
 find_program() {
   [ -z "$1" ] || [ -d "$1" ] || { echo "$1 is no folder. The only argument is the folder in which the commands work." >&2; exit 2; }
+  missing=$(unsupplied "${1:-$here/program}")
+  if [ -n "$missing" ]; then
+    echo "This folder has no settings and no secrets. Add these files to ${1:-$here/program}, and export these variables:" >&2
+    echo "$missing" >&2
+    exit 2
+  fi
   export DATA="$work/control"
   new_lines 1 1 >"$work/control.txt"
   for folder in "${1:-$here/program}" "${1:-$first_folder}"; do
@@ -66,7 +79,9 @@ find_program() {
     rm -rf "$DATA" && mkdir "$DATA"
     { set_up && store <"$work/control.txt"; } >"$work/control.log" 2>&1 &&
       judge "$work/control.txt" "$work/control.txt" /dev/null >"$work/control.log" &&
-      [ ! -s "$work/control.log" ] && return
+      [ ! -s "$work/control.log" ] || continue
+    [ "$folder" = "${1:-$here/program}" ] || echo "The commands do not work in $here/program, so they run in $folder." >&2
+    return
   done
   cat "$work/control.log" >&2
   echo "The commands do not work here, even on an empty folder. Install what they need in $here/program," >&2

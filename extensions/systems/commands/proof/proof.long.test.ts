@@ -1,5 +1,6 @@
 /** The folder of a library's finding, used as its maintainer would. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -13,10 +14,13 @@ const PROGRAM = `cd "$DATA"
 while read -r id value; do echo "$id $value" >.new && sync .new && mv .new $id && $LAST_STEP && echo $id; done`;
 
 const STORE =
-  'write: sh store.sh write\nread: sh store.sh read\nvalueBytes: 20\nsettleSeconds: 4\nenv: { LAST_STEP: "true" }';
+  'write: sh store.sh write\nread: sh store.sh read store.ini\nvalueBytes: 20\nsettleSeconds: 4\nenv: { LAST_STEP: "true", STORE_KEY: key-0123 }';
 
-function run(script: string) {
-  const { status, stdout, stderr } = spawnSync('sh', [script], { cwd: '/', encoding: 'utf8' });
+/** The maintainer has been told the key. */
+const env = { ...process.env, STORE_KEY: 'key-0123' };
+
+function run(script: string, variables: NodeJS.ProcessEnv = env) {
+  const { status, stdout, stderr } = spawnSync('sh', [script], { cwd: '/', env: variables, encoding: 'utf8' });
   return { status, text: stdout + stderr };
 }
 
@@ -31,6 +35,7 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
   beforeAll(async () => {
     writeFileSync(join(home, 'store.sh'), PROGRAM);
     writeFileSync(join(home, 'store.yaml'), STORE);
+    writeFileSync(join(home, 'store.ini'), 'cache = 1');
     writeFileSync(join(home, 'private.txt'), 'not for the maintainer');
     const selection = ['--scenario', 'crash points: writes', '--bail', '--shrink', '0'];
     const words = ['certify', '--target', `system:${join(home, 'store.yaml')}`, '--out', join(home, 'out')];
@@ -44,8 +49,13 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
     expect(readFileSync(join(sent, 'trace.txt'), 'utf8')).toMatch(/-- acknowledged: .*w\d+ --/);
   });
 
-  test('is shown to lose ids by a folder that has only the named files', () => {
+  test('is shown to lose ids by a folder that has only its program, once the settings are supplied', () => {
     expect(readdirSync(join(sent, 'program'))).toEqual(['store.sh']);
+    expect(run(join(sent, 'reproduce.sh'), process.env)).toEqual({
+      status: 2,
+      text: expect.stringMatching(/file store.ini.*variable STORE_KEY/s),
+    });
+    writeFileSync(join(sent, 'program', 'store.ini'), '');
     expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^lost: \d+ of \d+ .* missing: w\d+/) });
   });
 
@@ -56,12 +66,37 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
     });
   });
 
-  test('is not accused once the state is whole, but is of a wrong value', () => {
+  test.runIf(hasDisks).each(['SIGINT', 'SIGKILL'] as const)(
+    'leaves nothing of a real disk after %s',
+    async (signal) => {
+      const temporary = tempFolder();
+      const disks = () => spawnSync('losetup', ['--list'], { encoding: 'utf8' }).stdout;
+      const before = disks().split('\n');
+      const images = () =>
+        disks()
+          .split('\n')
+          .filter((line) => line.includes('backing/image') && !before.includes(line));
+      const script = join(sent, 'real-disk.sh');
+      const child = spawn('sh', [script], { env: { ...env, TMPDIR: temporary }, stdio: 'ignore' });
+      const patience = { timeout: 60_000, interval: 20 };
+      await expect.poll(images, patience).not.toEqual([]);
+      child.kill(signal);
+      expect(await once(child, 'exit')).toEqual([null, signal]);
+      const left = () => ({
+        images: images(),
+        processes: spawnSync('sh', ['-c', 'grep -lsF -f - /proc/[0-9]*/cmdline'], { input: script }).stdout.toString(),
+        files: readdirSync(temporary),
+      });
+      await expect.poll(left, patience).toEqual({ images: [], processes: '', files: [] });
+    },
+  );
+
+  test('is not accused once the state is whole, and a wrong value does not pass for the loss', () => {
     const lines = readFileSync(join(sent, 'written.txt'), 'utf8').trim().split('\n');
     for (const line of lines) writeFileSync(join(sent, 'store', line.replace(/ .*/, '')), `${line}\n`);
     expect(reproduce().status).toBe(0);
     writeFileSync(join(sent, 'store', 'w1'), 'w1 other\n');
-    expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^garbled: 1 .*: w1\n/) });
+    expect(reproduce()).toEqual({ status: 2, text: expect.stringMatching(/^garbled: 1 .*: w1\n.*another failure/) });
   });
 
   test('is not accused where its program is missing', () => {

@@ -9,11 +9,10 @@ import { makeFolders } from '../../../../adapters/folders.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
 import { redact } from '../../../host/processes/secrets.ts';
 import { runsForEachId } from '../../clients/commands.ts';
-import { hideSecretsIn } from '../../stores/crashPoints/keep.ts';
 import type { FailedState } from '../../stores/driver/library.ts';
 import { valueFor } from '../../stores/workloads/values.ts';
 import type { StoreFile } from '../file.ts';
-import { namedFiles } from './namedFiles.ts';
+import { type Needs, needsOf, supplyList } from './supplies.ts';
 
 /** A store file, and where it has run. */
 export interface Library {
@@ -40,29 +39,36 @@ const REAL_DISK = [
 ];
 
 const BOTH = [
-  'It ends with 1 if the failure shows, with 0 if it does not, and with 2 if the commands do not work here.',
+  'It ends with 1 if the failure shows, with 0 if it does not, and with 2 if it cannot run or finds another failure.',
   'The commands run in program/, or in FOLDER if that is given. The library itself must be installed for them.',
+  'If there is a supply.txt, it lists the files that you must add to program/, and the variables that you must export.',
 ];
 
-/** The mounts of the script stay in a namespace of its own. */
+/**
+ * The script runs again in namespaces of its own, which end with the first shell, also after `kill -9`. All its files
+ * lie in a file system in memory that only these namespaces have, so no process, mount, loop disk or file is left.
+ */
 const AS_ROOT = `[ "$(id -u)" = 0 ] || { echo 'This needs root, since it mounts a loop disk.' >&2; exit 2; }
-[ -n "$IS_UNSHARED" ] || IS_UNSHARED=yes exec unshare --mount sh "$0" "$@"`;
+if [ -z "$IS_UNSHARED" ]; then
+  apart='setpriv --pdeathsig KILL unshare --mount --pid --kill-child --mount-proc'
+  $apart true || exit 2
+  IS_UNSHARED=yes $apart sh "$0" "$@" &
+  wait $!
+  exit
+fi
+mount -t tmpfs work /dev/shm || exit 2
+export TMPDIR=/dev/shm`;
 
 const partOfScript = (name: string): string => readFileSync(new URL(`./${name}`, import.meta.url), 'utf8');
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
 function assignments(variables: Readonly<Record<string, unknown>>, before = ''): readonly string[] {
-  return Object.entries(variables).map(([name, value]) => `${before}${name}=${shellWord(redact(String(value)))}`);
+  return Object.entries(variables).map(([name, value]) => `${before}${name}=${shellWord(String(value))}`);
 }
 
-function commonSettings({ file, folder, data, settleMs }: Library): readonly string[] {
-  const variables = Object.entries(file.env ?? {}).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
+function commonSettings({ file, folder, data, settleMs }: Library, { variables }: Needs): readonly string[] {
   return [
     ...assignments({
-      setup_command: file.setup ?? '',
-      write_command: file.write,
-      read_command: file.read,
-      compact_command: file.compact ?? '',
       runs_for_each_id: runsForEachId(file) ? 'yes' : 'no',
       value_bytes: file.valueBytes ?? 0,
       limit_seconds: Math.ceil((PATIENCE * settleMs) / 1000),
@@ -70,7 +76,7 @@ function commonSettings({ file, folder, data, settleMs }: Library): readonly str
       first_data: data,
       tracer: '',
     }),
-    ...assignments(Object.fromEntries(variables), 'export '),
+    ...assignments(variables, 'export '),
   ];
 }
 
@@ -100,30 +106,28 @@ function realDiskSettings({
   });
 }
 
-function copyProgram(destination: string, { file, folder }: Library): void {
-  const commands = [file.setup, file.write, file.read, file.compact, ...Object.values(file.env ?? {})];
+function copyPrograms(destination: string, folder: string, { programs }: Needs): void {
   makeFolders(destination);
-  for (const path of namedFiles(
-    commands.map((command) => String(command ?? '')),
-    folder,
-  )) {
+  for (const path of programs) {
     const copy = join(destination, path);
     makeFolders(dirname(copy));
     copyFileSync(join(folder, path), copy, constants.COPYFILE_FICLONE);
-    hideSecretsIn(copy);
   }
 }
 
-/** Adds the scripts, the files that the commands name, and the trace to a folder that `keepState` has written. */
+/** Adds the scripts, the programs that the commands name, and the trace to a folder that `keepState` has written. */
 export function addProof(destination: string, library: Library, state: FailedState): void {
   const { valueBytes } = library.file;
   const at = (name: string): string => join(destination, name);
   const finding = [state.crash, `allowed by ${state.rule}`, ''];
-  const common = [...commonSettings(library), '', partOfScript('common.sh')];
+  const needs = needsOf(library.file, library.folder);
+  const common = [...commonSettings(library, needs), '', partOfScript('common.sh')];
   const ofRealDisk = realDiskSettings(state);
   // A library has no server that this script could start.
   rmSync(at('start.sh'));
-  copyProgram(at('program'), library);
+  copyPrograms(at('program'), library.folder, needs);
+  const supplies = supplyList(needs);
+  if (supplies.length > 0) writeFileSync(at('supply.txt'), linesOf(supplies));
   const written = valueBytes === undefined ? [] : state.written.map((id) => `${id} ${valueFor(id, { valueBytes })}`);
   writeFileSync(at('written.txt'), linesOf(written));
   const keys = state.keys.map(({ key, values }) => [key, ...values.map((value) => value || '-')].join(' '));

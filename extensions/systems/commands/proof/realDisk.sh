@@ -1,6 +1,4 @@
 # Searches for the failure on a loop disk.
-trap 'cd /; umount "$work/disk" "$work/backing" 2>/dev/null; rm -rf "$work"' EXIT
-trap 'exit 130' INT TERM
 for program in strace xfs_io "mkfs.$file_system"; do
   command -v $program >/dev/null || { echo "This needs $program (from strace, xfsprogs or e2fsprogs)." >&2; exit 2; }
 done

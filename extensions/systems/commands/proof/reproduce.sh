@@ -1,7 +1,12 @@
 # Reads a copy of the kept state.
 trap 'rm -rf "$work" "$made"' EXIT
-trap 'exit 130' INT TERM
+trap 'exit 130' INT TERM HUP
 made=
+if [ -e "$here/withheld.txt" ]; then
+  echo 'The state is not as the crash left it, since it held secrets. Ask for a finding from a test without them.' >&2
+  cat "$here/withheld.txt" >&2
+  exit 2
+fi
 find_program "$@"
 
 # The copy gets the path that the folder had, since its files may name that path.
@@ -23,4 +28,6 @@ fi
 judge "$here/acknowledged.txt" "$here/written.txt" "$here/invented.txt" "$here/keys.txt" >"$work/verdict"
 [ -s "$work/verdict" ] || { echo 'The read has every acknowledged id. The failure does not show.'; exit 0; }
 cat "$work/verdict"
-exit 1
+grep -q "^$symptom:" "$work/verdict" && exit 1
+echo "This is another failure than the one that was found, which was: $symptom." >&2
+exit 2

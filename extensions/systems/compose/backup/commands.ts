@@ -1,8 +1,7 @@
 /** Runs the commands of a compose file's backup in the containers of its service. */
 
-import { text } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
-import { lastLines } from '../../../host/processes/output.ts';
+import { endOfOutput, LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
 import { JobError } from '../../backups/job/errors.ts';
 import { placeOf } from '../file/read.ts';
 import { withoutPasswords } from '../file/secrets.ts';
@@ -44,6 +43,7 @@ const DAY_SECONDS = 86_400;
 
 /** How a command has ended. */
 export interface Ended {
+  /** The end of what it has printed. */
   readonly output: string;
   /** A sentence with its exit code and its last words; absent if it has succeeded. */
   readonly failure?: string;
@@ -73,7 +73,12 @@ export class BackupCommands {
       ...(name === 'run' && { KIT_DATE: DATE, KIT_SECONDS: `${this.day * DAY_SECONDS}` }),
     });
     running.input.end();
-    const [output, failure] = await Promise.all([text(running.output), running.ended]);
+    const [output, failure] = await Promise.all([endOfOutput(running.output), running.ended]);
+    // A listing that lacks its beginning would make backups look lost.
+    if (name === 'list' && output.length >= LONGEST_TAIL)
+      throw this.mistake(
+        `list prints more than ${LONGEST_TAIL} characters; it should print only the ids of the backups`,
+      );
     if (failure === undefined) return { output };
     return { output, failure: `${name} ${failure}${name === 'list' ? '' : lastWordsOf(output)}` };
   }

@@ -1,15 +1,18 @@
 /** Recognises the service that backs a database up, and guesses the key `backup` of the block from its scripts and settings. */
 
 import { basename } from 'node:path';
+import { lex } from '../../../../adapters/stdio/words.ts';
+import { secretsOfUrls } from '../../../../reports/redactor.ts';
 import type { Guesses } from '../../clients/recognition.ts';
 import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
 import { type BackupSite, restoringFor, withPgBackRest } from './restoreProposal.ts';
-import { withoutPasswords } from './secrets.ts';
+import { passwordsOfCommand } from './secrets.ts';
 import { DASHBOARD, protocolOf } from './servers.ts';
 import { isApplication, type SeenStore } from './stores.ts';
 import { type View, viewOf } from './view.ts';
+import type { Launch } from './written.ts';
 
 const BACKUP_LABEL = /backup|bkup|dump|restic|borg|backrest|wal-?g|barman|kopia|duplicity/;
 const SAVES =
@@ -26,6 +29,12 @@ const publishedImages: readonly (readonly [image: RegExp, run: string, ending: s
   [/mysql-cron-backup/, '/backup.sh', '.sql.gz'],
   [/postgres-backup-s3|mysql-backup-s3/, 'sh backup.sh', '.dump'],
 ];
+
+/** While a command is edited, this stands for each dollar sign that Compose reads, and `$` for those of the shell. */
+const FOR_COMPOSE = '\uE000';
+
+/** Gives the command of a service as its file writes it. Without that, no command of the file is repeated. */
+export type WrittenLaunches = (service: string) => Launch | undefined;
 
 /** What `init compose` says of a file's backup. */
 export interface BackupProposal {
@@ -89,8 +98,39 @@ function withoutLoop(script: string): string | undefined {
   return [...settings.map((line) => line.trim()), once].join('\n');
 }
 
+function inlineScriptOf(words: readonly string[]): string {
+  const shell = words.findIndex((word) => /^-\w*c$/.test(word));
+  return withoutLoop(shell < 0 ? words.join(' ') : (words[shell + 1] ?? '')) ?? '';
+}
+
+function writtenWordsOf(command: Launch['command'] = []): readonly string[] {
+  const marked = (text: string) => text.replace(/\$\$?/g, (signs) => (signs === '$' ? FOR_COMPOSE : '$'));
+  if (typeof command !== 'string') return command.map(marked);
+  return lex(marked(command)).tokens.flatMap(({ kind, text }) => (kind === 'word' ? text : []));
+}
+
+/** The secrets that a script spells out, and does not take from a variable. */
+function secretsWrittenIn(script: string): readonly string[] {
+  const withoutVariables = script.replace(new RegExp(`[$${FOR_COMPOSE}](\\{[^}]*\\}|\\w+)`, 'g'), '$$VARIABLE');
+  const found = [...passwordsOfCommand(withoutVariables), ...secretsOfUrls(withoutVariables)];
+  return found.filter((secret) => !secret.includes('$VARIABLE'));
+}
+
+/** Takes each password from a variable of the service that has it. Within single quotes, a shell would not do that. */
+function withVariablesForPasswords(script: string, { variables }: View): string {
+  const passwords = secretsWrittenIn(script);
+  const names = Object.keys(variables).filter(
+    (name) => /PASS|PWD|SECRET/.test(name) && passwords.includes(variables[name] ?? ''),
+  );
+  const withVariable = (word: string, name: string) => word.replaceAll(variables[name] ?? '', () => `\${${name}}`);
+  return lex(script).tokens.reduceRight((text, { start, end }) => {
+    const word = script.slice(start, end);
+    return word.includes("'") ? text : text.slice(0, start) + names.reduce(withVariable, word) + text.slice(end);
+  }, script);
+}
+
 /** The command that makes one backup, and the text of the script that does the work. */
-function runOf(project: Project, job: View): { readonly run: string; readonly script: string } {
+function runOf(project: Project, job: View, written: Launch = {}): { readonly run: string; readonly script: string } {
   const isJob = (text: string): boolean => SAVES.test(text) || ARCHIVES.test(text);
   const scripts = [...scriptsOf(project, job)].filter(
     ([path, text]) => isJob(text) && !/restore|verify/.test(basename(path)),
@@ -101,12 +141,11 @@ function runOf(project: Project, job: View): { readonly run: string; readonly sc
     const [, variable, value] = ONCE.exec(text) ?? [];
     if (variable !== undefined) return { run: `${variable}=${value} ${run}`, script: text };
   }
-  const { entrypoint, command } = job.service;
-  const words = [...(entrypoint ?? []), ...(command ?? [])];
-  const shell = words.findIndex((word) => /^-\w*c$/.test(word));
-  const inline = withoutLoop(shell < 0 ? words.join(' ') : (words[shell + 1] ?? '')) ?? '';
-  const script = [inline, ...scripts.map(([, each]) => each)].join('\n');
-  if (!isJob(inline)) return { run: '', script };
+  const resolved = inlineScriptOf([...(job.service.entrypoint ?? []), ...(job.service.command ?? [])]);
+  const script = [resolved, ...scripts.map(([, each]) => each)].join('\n');
+  const words = [written.entrypoint, written.command].flatMap(writtenWordsOf);
+  const inline = withVariablesForPasswords(inlineScriptOf(words), job);
+  if (!isJob(inline) || secretsWrittenIn(inline).length > 0) return { run: '', script };
   const needsBash = /bash$/.test(words[0] ?? '');
   return { run: needsBash ? `bash <<'END'\n{\n${inline}\n}\nEND` : inline, script };
 }
@@ -120,26 +159,20 @@ function keepDaysOf(job: View, script: string): number | undefined {
   return Number.isInteger(days) && days >= 1 && days <= 800 ? days : undefined;
 }
 
-/** A command as a compose file must have it. Compose has put the values of variables in, and so perhaps a password. */
-function forCompose(command: string, job: View): string {
-  const secrets = Object.entries(job.variables).filter(
-    ([name, value]) => /PASS|SECRET/.test(name) && value && withoutPasswords(value) !== value,
-  );
-  const named = secrets.reduce((text, [name, value]) => text.replaceAll(value ?? '', () => `\${${name}}`), command);
-  return withoutPasswords(named).replaceAll('$', '$$$$');
-}
+/** A command as a compose file must have it. */
+const forCompose = (command: string): string => command.replaceAll('$', '$$$$').replaceAll(FOR_COMPOSE, '$');
 
-function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>): Guesses {
+function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: Launch | undefined): Guesses {
   const { project, job } = site;
   const [, published, ending] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
-  const { run, script } = published ? { run: published, script: '' } : runOf(project, job);
+  const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written);
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
   const keepDays = keepDaysOf(job, script);
   const guess = (command: string, meaning: string) =>
-    [command.replaceAll('$', '$$$$'), command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
+    [forCompose(command), command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
   return {
     service: [job.name, 'the commands run in its image, and its own schedule does not'],
-    run: [forCompose(run, job), guess(run, 'makes one backup')[1]],
+    run: guess(run, run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup'),
     list: guess(list, 'prints the id of each backup'),
     restore: guess(restore, 'restores the backup $$SNAPSHOT after the disk was lost'),
     keep: [1, 'so many of the newest backups must always restore'],
@@ -160,7 +193,7 @@ function inNode(node: View): Guesses | undefined {
     setup: [`${program} stanza-create`, 'it runs once'],
     run: [`${program} backup`, 'it makes one backup; give it the options that your schedule does'],
     list: [list, 'it prints the id of each backup'],
-    restore: [restore.replaceAll('$', '$$$$'), 'it restores the backup $$SNAPSHOT after the disk was lost'],
+    restore: [forCompose(restore), 'it restores the backup $$SNAPSHOT after the disk was lost'],
     keep: [1, 'so many of the newest backups must always restore'],
   };
 }
@@ -174,7 +207,11 @@ function obstacleTo(project: Project, job: View): string | undefined {
 }
 
 /** The backup of a store, and remarks on the backup services that are not tried. */
-export function backupProposalFor(project: Project, { protocol, nodes }: SeenStore): BackupProposal {
+export function backupProposalFor(
+  project: Project,
+  { protocol, nodes }: SeenStore,
+  writtenOf?: WrittenLaunches,
+): BackupProposal {
   const candidates = Object.keys(project.services)
     .map((name) => viewOf(project, name))
     .filter((view) => isBackupService(view) && !nodes.some(({ name }) => name === view.name));
@@ -194,7 +231,7 @@ export function backupProposalFor(project: Project, { protocol, nodes }: SeenSto
   const sources = protocol?.recognition.databaseFrom;
   const isOther = database !== undefined && sources !== undefined && database !== node.setting(sources)?.value;
   return {
-    guesses: guessesFor({ project, job, node, protocol }),
+    guesses: guessesFor({ project, job, node, protocol }, writtenOf?.(job.name)),
     ...(isOther && { database }),
     services: [job.name, ...bucketServicesOf(project, job)],
     remarks,

@@ -128,8 +128,8 @@ async function readWith(paths: readonly string[], options: readonly string[]): P
     throw new DataError(first, { pointer: '', found, expected: 'services, and Compose 2.24 or newer' });
   }
   const folder = dirname(resolve(first));
-  noteSecretsOfVariables(folder);
   noteSecretsOf(checked.value);
+  noteSecretsOfVariables(folder, paths.map(readTextFile), checked.value);
   const unset = unsetVariables(warnings);
   const rewordings = [...new Set(paths)].map((path) => rewordingsIn(readTextFile(path), checked.value, unset));
   const files = { paths, folder, project: checked.value, notes: notesOnUnset(unset) };

@@ -1,13 +1,14 @@
 /** Finds the passwords of a compose file and of the files that it mounts, and keeps them out of what the kit quotes. */
 import { join } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
-import { isSecretName, LEAST_SECRET, redactor } from '../../../../reports/redactor.ts';
 import { isPassword, passwordsInCommand } from '../../../host/processes/passwords.ts';
-import { noteSecrets, redact, secret } from '../../../host/processes/secrets.ts';
+import { hideInOutput, namesPassword, noteSecrets, redactOutput, secret } from '../../../host/processes/secrets.ts';
+import { noteSettings, noteVariables, settingsIn } from '../../../host/processes/settings.ts';
 import { buildTexts, contentOf, mountedText, settingsAt } from './mounted.ts';
 import { commandsIn, mapValues, type Project, type Service, wordsOf } from './project.ts';
 
-const VARIABLE = /(PASS(WORD|WD)?|PWD|SECRET(_KEY)?|_AUTH)$/i;
+/** A doubled dollar sign matches too, so that its second half begins no variable. */
+const INTERPOLATION = /\$(?:\$|\{?([A-Za-z_]\w*))/g;
 /**
  * As in `--requirepass x`, `password = x`, `auth-pass main x`, `IDENTIFIED BY 'x'` and `-px`. The password ends each
  * match. What lies between a program and its option is bounded, or a dump that repeats "mysql" would take minutes.
@@ -17,14 +18,8 @@ const IN_TEXT = [
   /(?:password|passwd|pwd(?=["']?:)|secret(?:_?key)?)["']?(?:[ \t]*[=:][ \t]*["']?|[ \t]+["'])([^\s"';,]+)/gi,
   /\b(?:mysql|mariadb)[\w-]{0,20}\b[^\n;|&]{0,300}?\s-p["']?([^\s"';]+)/g,
 ];
-/** A dump of a table of users may have any number of passwords, and each costs a pass over every log. */
-const most = { perFile: 50, inAll: 1000 };
-
-/**
- * Passwords that are hidden only in what containers print: those that are too short to be hidden wherever they stand,
- * and those of files, which reach the kit in no other way. A wrong guess among them renames no node.
- */
-const ofContainers = new Set<string>();
+/** A dump of a table of users may have any number of passwords. */
+const MOST_PER_FILE = 50;
 
 function passwordsIn(text: string): readonly string[] {
   const found = IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)].map(([, password = '']) => password));
@@ -33,9 +28,7 @@ function passwordsIn(text: string): readonly string[] {
 
 /** Keeps a password of any length out of reports. */
 export function notePassword(password: string): void {
-  if (!isPassword(password)) return;
-  if (password.length < LEAST_SECRET) ofContainers.add(password);
-  else secret(password);
+  if (isPassword(password)) secret(password);
 }
 
 /** The passwords in a command or a variable. */
@@ -48,26 +41,36 @@ export function notePasswordsIn(command: string | readonly string[]): void {
   passwordsOfCommand(command).forEach(notePassword);
 }
 
-/** Compose puts the variables of its environment and of the file `.env` into commands, where no name marks them. */
-export function noteSecretsOfVariables(folder: string): void {
-  const lines = settingsAt(join(folder, '.env')).join('\n');
-  const settings = [...lines.matchAll(/^(?:export +)?(\w+) *= *(?:"(.*)"|'(.*)'|(\S*))/gm)];
-  const ofFile = Object.fromEntries(settings.map(([, name, ...forms]) => [name, forms.join('')]));
-  noteSecrets({ ...ofFile, ...process.env });
+/** Reports must still say which node is meant. */
+function withoutServiceNames(variables: Readonly<Record<string, string>>, { services }: Project) {
+  return Object.fromEntries(Object.entries(variables).filter(([, value]) => !Object.hasOwn(services, value)));
 }
 
+/**
+ * Compose puts the variables of its environment and of the file `.env` into commands, where no name marks them.
+ * @param texts of the compose files.
+ */
+export function noteSecretsOfVariables(folder: string, texts: readonly string[], project: Project): void {
+  const names = texts.flatMap((text) => [...text.matchAll(INTERPOLATION)].flatMap(([, name]) => name ?? []));
+  const ofShell = Object.fromEntries(names.map((name) => [name, process.env[name] ?? '']));
+  noteSecrets();
+  for (const variables of [settingsIn(settingsAt(join(folder, '.env')).join('\n')), ofShell])
+    noteSettings(withoutServiceNames(variables, project));
+}
+
+/** These passwords reach the kit only through what containers print. */
 function notePasswordsOfFile(text: string): void {
-  if (ofContainers.size >= most.inAll) return;
-  for (const password of passwordsIn(text).slice(0, most.perFile)) ofContainers.add(password);
+  for (const password of passwordsIn(text).slice(0, MOST_PER_FILE)) hideInOutput(password);
 }
 
 function noteSecretsOfService(project: Project, service: Service): void {
   const buildArguments = isObject(service.build?.args) ? service.build.args : {};
   const variables = mapValues({ ...buildArguments, ...service.environment }, (value) => String(value ?? ''));
   noteSecrets(variables, wordsOf(service));
+  noteVariables(withoutServiceNames(variables, project));
   for (const [name, value] of Object.entries(variables)) {
     const meant = name.replace(/_FILE$/, '');
-    if (!VARIABLE.test(meant) || !isSecretName(meant)) notePasswordsIn(value);
+    if (!namesPassword(meant)) notePasswordsIn(value);
     else notePassword(meant === name ? value : (mountedText(project, service, value)?.trim() ?? ''));
   }
   notePasswordsIn([...(service.entrypoint ?? []), ...(service.command ?? [])]);
@@ -96,11 +99,5 @@ function withoutNamedPasswords(text: string): string {
 
 /** What a container or Compose has printed, without any password. */
 export function withoutPasswords(text: string): string {
-  const long = [...ofContainers].filter(({ length }) => length >= LEAST_SECRET);
-  const short = [...ofContainers].filter(({ length }) => length < LEAST_SECRET);
-  const asWord = (password: string) => new RegExp(`(?<!\\w)${password.replace(/\W/g, '\\$&')}(?!\\w)`, 'g');
-  // A password that contains a known secret goes first, or its rest would stay.
-  const containing = long.filter((password) => redact(password) !== password);
-  const withoutLong = redactor(long)(redact(redactor(containing)(text)));
-  return withoutNamedPasswords(short.reduce((shown, each) => shown.replace(asWord(each), '***'), withoutLong));
+  return withoutNamedPasswords(redactOutput(text));
 }

@@ -17,7 +17,7 @@ const using = (...names: string[]) => ({ depends_on: Object.fromEntries(names.ma
 function textFor(services: Services): string {
   const project = projectOf(services);
   noteSecretsOf(project);
-  return proposalFor(project).block;
+  return proposalFor(project, project, (name) => ({ command: services[name]?.command ?? [] })).block;
 }
 
 const blockFor = (services: Services) => parse(textFor(services))['x-tabletproof'];
@@ -132,10 +132,24 @@ test.each<[string, Service, string]>([
 
 test('an inline loop is proposed without its schedule and its password', () => {
   const script =
-    'set -e\nwhile true; do PGPASSWORD=hunter22 pg_dump -h db >/backups/$(date +%F).sql; sleep 86400; done';
+    'set -e\nwhile true; do PGPASSWORD=hunter22 pg_dump -h db >/backups/$$(date +%F).sql; sleep 86400; done';
   const backup = { image: 'postgres', command: ['sh', '-c', script], environment: { DB_PASS: 'hunter22' } };
   const { run } = blockFor({ db, backup: { ...backup, volumes: [volume('b', '/backups')] } }).backup;
   expect(run).toMatch(/^set -e\nPGPASSWORD=\$\$\{DB_PASS\} pg_dump -h db >\/backups\/\$\$\(date \+%F\).sql;$/);
+});
+
+test('an inline loop keeps the variables of Compose, and one that spells out a secret is left to the user', () => {
+  const proposed = (command: string) => {
+    const backup = { image: 'postgres', volumes: [volume('b', '/backups')], ...using('db') };
+    const resolved = { ...backup, command: ['sh', '-c', 'pg_dump postgres://shop:resolved@db >/backups/a.sql'] };
+    const project = projectOf({ db, backup: resolved });
+    return proposalFor(project, project, () => ({ command })).block;
+  };
+  const run = 'pg_dump postgres://shop:$DB_PW@db >/backups/$$RANDOM.sql && curl $PING;';
+  const block = parse(proposed(`sh -c 'while true; do ${run} sleep $PAUSE; done'`));
+  expect(block['x-tabletproof'].backup.run).toBe(run);
+  for (const secret of ['postgres://shop:Spelled-0ut-1@db', '&& curl https://hooks.example/Spelled-0ut-1'])
+    expect(proposed(`sh -c 'pg_dump ${secret}'`)).toMatch(/# {3}run: "" # fill this in/);
 });
 
 test('a backup that cannot be guessed or imitated leaves a block for the database alone', () => {

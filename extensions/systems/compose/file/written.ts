@@ -30,6 +30,8 @@ export async function writtenLaunches({
 }: ComposeFiles): Promise<(container: string) => Launch | undefined> {
   const args = [
     ...paths.flatMap((path) => ['--file', resolve(path)]),
+    // A backup service is often under a profile.
+    ...['--profile', '*'],
     'config',
     '--no-interpolate',
     '--format',

@@ -4,7 +4,7 @@ import { strayLine } from '../../../../adapters/stdio/program.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Redact } from '../../../../reports/text.ts';
 import { endOf, LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
-import { redact } from '../../../host/processes/secrets.ts';
+import { redactOutput } from '../../../host/processes/secrets.ts';
 import { DriverError } from '../../history/run.ts';
 
 const LONGEST_LINE = 64 * 1024 * 1024;
@@ -43,7 +43,7 @@ export class Connection {
 
   /** The end of the program's standard error, without secrets. */
   get log(): string {
-    return this.redact(this.#errorOutput);
+    return redactOutput(this.redact(this.#errorOutput));
   }
 
   /** Rejects with the program's own error, or with a `DriverError` once it has ended or broken the protocol. */
@@ -60,7 +60,7 @@ export class Connection {
     const answer = parsed(line);
     const call = this.#calls.get(answer.id);
     this.#calls.delete(answer.id);
-    if (call === undefined) this.#fail(strayLine('answers no request', redact(this.redact(line))));
+    if (call === undefined) this.#fail(strayLine('answers no request', redactOutput(this.redact(line))));
     else if (answer.error === undefined) call.resolve(answer.result);
     else
       call.reject(
