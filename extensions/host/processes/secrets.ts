@@ -55,7 +55,8 @@ export function hideInOutput(value: string, shown = HIDDEN): void {
  */
 export function secret(value: string): string {
   if (value.length < LEAST_SECRET) {
-    if (isPassword(value)) hideInOutput(value);
+    // An option is taken for a password if the variable before it is empty.
+    if (isPassword(value) && !value.startsWith('-')) hideInOutput(value);
     return value;
   }
   if (!known.delete(value)) {
