@@ -90,6 +90,7 @@ export {
   type JudgedDeviation,
   type JudgedDeviations,
   type KnownDeviation,
+  nameOf,
   type SubjectKind,
   subjectKinds,
 } from './tolerating/deviation.ts';

@@ -7,6 +7,7 @@ import { type FiledStory, type Findings, knownCauses, newCauses } from './findin
 import { HOW_TO_REPLAY } from './namedTarget.ts';
 import { changedStatuses, oldBugBlocks, oldBugSections } from './oldBugs/sections.ts';
 import { headlineOf } from './outline/headline.ts';
+import { LOSSES, lossLines } from './outline/losses.ts';
 import { keptGroups, otherSubjectLines, type PromiseGroup, uncheckedGroups } from './outline/promises.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
@@ -40,6 +41,7 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...interruption(result),
     ...sessionLines(result).map((line) => markdown(line)),
     ...newCauses(findings).flatMap(causeBlocks),
+    ...listBlocks(LOSSES, lossLines(result)),
     ...oldBugBlocks(oldBugSections(result), '##'),
     ...keptBlocks(keptGroups(result)),
     ...uncheckedBlocks(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),
@@ -54,7 +56,7 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     propertyTable(result),
     ...toleratedBlocks(result),
     ...deviationsMarkdown(result),
-    ...knownCauses(findings).flatMap(causeBlocks),
+    ...knownBlocks(knownCauses(findings).flat()),
     ...earlierRuns(earlier),
     '',
   ].join('\n\n');
@@ -84,6 +86,7 @@ export function jobSummary(findings: Findings): string {
     ...told,
     ...(causes.length > 0 ? [HOW_TO_REPLAY] : []),
     ...(causes.length > MOST_CAUSES ? [`The report has ${counted(causes.length - MOST_CAUSES, 'more cause')}.`] : []),
+    ...listBlocks(LOSSES, lossLines(result), '###'),
     ...oldBugBlocks(oldBugSections(result, changedStatuses), '###'),
     '### Subjects',
     subjectsMarkdown(result),
@@ -114,8 +117,8 @@ function groupBlocks({ heading, promises }: PromiseGroup): readonly string[] {
 }
 
 /** A section that is a list of lines; nothing without any. */
-export function listBlocks(heading: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [`## ${heading}`, lines.map((line) => `- ${markdown(line)}`).join('\n')];
+export function listBlocks(heading: string, lines: readonly string[], level = '##'): readonly string[] {
+  return lines.length === 0 ? [] : [`${level} ${heading}`, lines.map((line) => `- ${markdown(line)}`).join('\n')];
 }
 
 function earlierRuns(count: number): readonly string[] {
@@ -156,23 +159,30 @@ function propertyCells(property: PropertyResult, told: string | undefined): read
   ];
 }
 
+/** A release has dozens of known bugs. Their folders tell their stories. */
+function knownBlocks(stories: readonly FiledStory[]): readonly string[] {
+  return stories.length === 0 ? [] : ['## Known findings', storyList(stories)];
+}
+
+function storyList(stories: readonly FiledStory[]): string {
+  return stories
+    .map((story) => `- ${linkTo(story)}${harmNote(story.counterexample)}: ${markdown(story.seen)}`)
+    .join('\n');
+}
+
+function linkTo(story: FiledStory): string {
+  return `[${markdown(headingOf(story))}](${story.folder}/trace.md)`;
+}
+
 function causeBlocks(cause: Cause<FiledStory>): readonly string[] {
   const [clearest, ...others] = cause;
-  const link = (story: FiledStory): string => `[${markdown(headingOf(story))}](${story.folder}/trace.md)`;
   const file = `${clearest.folder}/${replayFileOf(clearest.counterexample)}`;
-  const head = `## ${clearest.counterexample.tolerated ? 'Known' : 'Violation'}:`;
   return [
-    `${head} ${link(clearest)}`,
+    `## Violation: ${linkTo(clearest)}`,
     ...storyBlocks(representativeOf(cause)),
     `Replay it from [${markdown(file)}](${file}).`,
     ...(others.length === 0
       ? []
-      : [
-          '### Probable consequences',
-          `${causeHeading(cause)}. The others are:`,
-          others
-            .map((story) => `- ${link(story)}${harmNote(story.counterexample)}: ${markdown(story.seen)}`)
-            .join('\n'),
-        ]),
+      : ['### Probable consequences', `${causeHeading(cause)}. The others are:`, storyList(others)]),
   ];
 }

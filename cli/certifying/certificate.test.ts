@@ -1,6 +1,7 @@
 import colors from 'picocolors';
 import { expect, test } from 'vitest';
 import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
+import { plainCluster } from '../../model/plainCluster.ts';
 import { convention } from '../../properties/questions/index.ts';
 import { findingsOf } from '../../reports/findings.ts';
 import { certificateText, type Verbosity } from './certificate.ts';
@@ -76,4 +77,40 @@ test('an unknown one says what stands in the way, and no more', () => {
   );
   expect(printed({ ...green, verdict: 'unknown', properties: [] })).toContain('no bucket');
   expect(printed({ ...green, verdict: 'unknown', bailed: true })).toMatch(/^the finding .* was withdrawn/m);
+});
+
+test('a tolerated loss stands before the promises kept, and takes out those that it contradicts', () => {
+  const named = (id: string, more: Partial<PropertyResult> = {}) => some(1, id, more).map((each) => ({ ...each, id }));
+  const scenario = {
+    profile: 'documented-3.4',
+    suite: 'replication',
+    topology: plainCluster(3),
+    commands: [],
+    choices: [],
+  };
+  const text = printed({
+    ...green,
+    properties: [
+      ...named('SC-15', { verdict: 'fail', tolerated: true }),
+      ...['DU-1', 'WQ-6'].flatMap((id) => named(id, { level: 'must' })),
+      ...named('SN-2', { level: 'must', suite: 'snapshot' }),
+    ],
+    counterexamples: [
+      {
+        ...{ property: 'SC-15', kind: 'last copy removed', clauses: [], message: '', losesRows: true },
+        ...{ foundCommands: 0, foundRun: 1, shrinkExecutions: 0, evidence: { form: 'scenario', scenario, trace: [] } },
+        tolerated: true,
+        toleratedBy: { rule: 'known deviation', deviations: ['forced'] },
+      },
+    ],
+    deviations: {
+      known: [{ property: 'SC-15', kinds: ['last copy removed'], habit: 'forced', reason: 'by force', seen: true }],
+      notJudged: [],
+      outdated: [],
+    },
+  });
+  const [headline, losses, kept = ''] = text.split('\n\n');
+  expect(headline).toMatch(/^Conforms, except for known bugs, some of which lose data:.*kept\s2\spromises/s);
+  expect(losses).toMatch(/^Data was lost.*by force \(SC-15: last copy removed\).*not count as kept.*DU-1$/s);
+  expect(kept.match(/[A-Z]+-\d+/g)).toEqual(['WQ-6', 'SN-2']);
 });

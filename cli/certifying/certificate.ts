@@ -10,6 +10,7 @@ import { type FiledStory, type Findings, newCauses } from '../../reports/finding
 import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { changedStatuses, oldBugSections } from '../../reports/oldBugs/sections.ts';
 import { headlineOf } from '../../reports/outline/headline.ts';
+import { LOSSES, lossLines } from '../../reports/outline/losses.ts';
 import {
   isMainPromise,
   keptIn,
@@ -70,6 +71,7 @@ export function certificateText(findings: Findings, printing: Printing): string 
     ...newCauses(findings).map((cause, nth) =>
       failureText(cause, verbose ? cause.length : Number(nth < CAUSES_TOLD), colors),
     ),
+    section(LOSSES, lossLines(result), colors),
     ...oldBugSections(result, verbose ? undefined : changedStatuses).map(({ title, lines }) =>
       section(title, lines, colors),
     ),

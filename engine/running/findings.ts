@@ -59,6 +59,8 @@ export interface Counterexample extends Omit<Failure, 'index' | 'isKnown'> {
   readonly exceptions?: readonly string[];
   /** What the fresh process of a stepped frontend was sent while it confirmed the finding. */
   readonly transcript?: Transcript;
+  /** Its property declares that it means lost data. */
+  readonly losesRows?: true;
   /** It is a known deviation of the target. */
   readonly tolerated?: true;
   /** Why it is not held against the target; absent when it is. */

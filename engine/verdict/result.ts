@@ -2,7 +2,7 @@ import { holdsIn } from '../../model/editions.ts';
 import { isBreakdown, noBreakdown } from '../../properties/breakdown.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
-import { isSafety, missingFor, type Property } from '../../properties/questions/index.ts';
+import { isSafety, losesRows, missingFor, type Property } from '../../properties/questions/index.ts';
 import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
 import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
@@ -68,7 +68,7 @@ export function resultOf(
 ): CampaignResult {
   // A stored part may have been judged by other terms.
   const all = totals.counterexamples.map(({ toleratedBy: _, ...each }) =>
-    withBasis(options, withAllOccurrences(each, totals)),
+    withLoss(options, withBasis(options, withAllOccurrences(each, totals))),
   );
   const counterexamples = all.filter((each) => accuses(options, each));
   const setAside = all.filter((each) => !counterexamples.includes(each)).map((each) => withRule(options, each));
@@ -95,6 +95,10 @@ export function resultOf(
     ...account,
   };
   return { verdict: overallVerdict(result), ...result };
+}
+
+function withLoss({ properties }: Campaign, counterexample: Counterexample): Counterexample {
+  return losesRows(properties, counterexample) ? { ...counterexample, losesRows: true } : counterexample;
 }
 
 function withRule(options: Campaign, counterexample: Counterexample): Counterexample {

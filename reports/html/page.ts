@@ -7,6 +7,7 @@ import { extentLines, remarkLines } from '../extent.ts';
 import { type FiledStory, type Findings, knownCauses, newCauses } from '../findings.ts';
 import { oldBugSections } from '../oldBugs/sections.ts';
 import { headlineOf } from '../outline/headline.ts';
+import { LOSSES, lossLines } from '../outline/losses.ts';
 import { keptGroups, otherSubjectLines, uncheckedGroups } from '../outline/promises.ts';
 import { remediesOf } from '../remedies.ts';
 import { sessionLines } from '../session.ts';
@@ -61,6 +62,7 @@ export function reportPage(findings: Findings): string {
   ]);
   const sections = [
     findingList(result.baseline ? 'New violations' : 'Violations', newCauses(findings), findings),
+    listOverview(LOSSES, lossLines(result)),
     oldBugs,
     keptSection(keptGroups(result)),
     uncheckedSection(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),

@@ -3,6 +3,7 @@ import { isInSuites } from '../../properties/subjects.ts';
 import { type Findings, newCauses } from '../findings.ts';
 import { isPartial, warningsOf } from '../summary.ts';
 import { counted, plain } from '../text.ts';
+import { toleratedLosses } from './losses.ts';
 import { keptIn } from './promises.ts';
 import { aboutText, allKeptText, brokenText } from './sentences.ts';
 import { subjectTitle } from './subjectTitle.ts';
@@ -31,13 +32,14 @@ function conformingHeadline(result: CampaignResult): string {
   const name = nameOf(result);
   const kept = keptIn(result);
   const about = aboutText(testedSubjects(result));
+  const hasLosses = toleratedLosses(result).length > 0;
   if (result.baseline !== undefined) {
-    return `No worse than the baseline: ${name} broke no promise${about} that ${plain(result.baseline.target, 200)} keeps.`;
+    return `No worse than the baseline: ${name} broke no promise${about} that ${plain(result.baseline.target, 200)} keeps.${hasLosses ? ' Both lose data.' : ''}`;
   }
   const known = result.properties.filter(({ verdict }) => verdict === 'fail').length;
   if (known > 0) {
     const failed = `${known} more failed, but only in ways that are listed as known deviations`;
-    return `Conforms, except for known bugs: ${name} kept ${counted(kept.length, 'promise')}${about}. ${failed}.`;
+    return `Conforms, except for known bugs${hasLosses ? ', some of which lose data' : ''}: ${name} kept ${counted(kept.length, 'promise')}${about}. ${failed}.`;
   }
   const all = allKeptText(kept, about);
   if (!isPartial(result)) return `Conforms: ${name} kept ${all}.`;

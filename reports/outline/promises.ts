@@ -2,11 +2,12 @@ import { type CampaignResult, type PropertyResult, subjectResults } from '../../
 import { grouped } from '../../model/util/lists.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
 import { capitalized, counted } from '../text.ts';
+import { contradictedIn } from './losses.ts';
 import { subjectTitle } from './subjectTitle.ts';
 
 // What reports list under "Promises kept" and "Not checked". A promise is a property, named by its title.
 
-type Judged = Pick<CampaignResult, 'properties' | 'goals'>;
+type Judged = Pick<CampaignResult, 'properties' | 'goals' | 'counterexamples'>;
 
 /** A promise as a list shows it. */
 export interface ListedPromise {
@@ -29,9 +30,11 @@ export function isMainPromise({ id }: { readonly id: string }): boolean {
   return mainIds.includes(id);
 }
 
-/** The properties that were put to the test and held, the main promises first. */
-export function keptIn({ properties }: Pick<CampaignResult, 'properties'>): readonly PropertyResult[] {
-  const kept = properties.filter(({ verdict, unconfirmed }) => verdict === 'pass' && unconfirmed !== true);
+/** The properties that were put to the test and held, and that no tolerated loss contradicts. The main promises come first. */
+export function keptIn(result: Judged): readonly PropertyResult[] {
+  const contradicted = contradictedIn(result);
+  const passed = result.properties.filter(({ verdict, unconfirmed }) => verdict === 'pass' && unconfirmed !== true);
+  const kept = passed.filter((property) => !contradicted.includes(property));
   return [...kept.filter(isMainPromise), ...kept.filter((property) => !isMainPromise(property))];
 }
 

@@ -82,7 +82,7 @@ const subject = named('subject', open<Subject>({ ...subjectMembers, tablets: tab
 const repetition = open<Repetition>({ runs: natural, failures: natural });
 const counterexample = named(
   'counterexample',
-  open<Omit<Counterexample, 'basis' | 'exceptions' | 'tolerated' | 'toleratedBy'>>({
+  open<Omit<Counterexample, 'basis' | 'exceptions' | 'losesRows' | 'tolerated' | 'toleratedBy'>>({
     ...finding,
     ...incidentDetails,
     clauses: texts,
