@@ -1,88 +1,17 @@
 import { expect, test } from 'vitest';
-import { catalogIn } from '../../../extensions/simulation/replicas/audited.ts';
-import { holding, threeMachines } from '../../../extensions/simulation/testing/machines.ts';
+import { holding } from '../../../extensions/simulation/testing/machines.ts';
+import { dropAll, findings, type Plant, sound } from '../testing/plantedAudits.ts';
 import { activitiesIn } from './activities.ts';
 import { tabletsIn } from './catalog.ts';
 import { symptomsOf, unfitFor } from './health.ts';
-import { History } from './history.ts';
 import { auditCatalog, auditTablets } from './rows.ts';
-
-/** A sound cluster whose tablet has two replicas and one load. A test plants its bug by changing the parts. */
-function sound() {
-  const { machines } = threeMachines();
-  const replicaOn = (id: number) => ({
-    id,
-    backendId: id,
-    state: 'NORMAL',
-    version: 2,
-    lastFailedVersion: -1,
-    isBad: false,
-  });
-  const memberOn = (nth: 0 | 1 | 2) => ({
-    name: `b${nth + 1}`,
-    isAlive: true,
-    isDecommissioned: false,
-    replicaCount: Number(nth < 2),
-    isUp: true,
-    copies: machines[nth].storage.tablets,
-    late: [],
-  });
-  const [replica, member] = [replicaOn(1), memberOn(0)];
-  const tablet = { id: 7, bucket: 0, replicas: [replica, replicaOn(2)] };
-  const table = { id: 9, database: 'd1', name: 't1', state: 'NORMAL', group: '', writeQuorum: '' };
-  const partition = {
-    id: 70,
-    name: 'p1',
-    table,
-    place: 'LIVE',
-    replicationNum: 2,
-    visibleVersion: 2,
-    tablets: [tablet],
-    shadowTablets: [],
-  };
-  const load = { id: 5, label: 'l1', status: 'VISIBLE', versions: [{ partitionId: 70, version: 2 }] };
-  const history = new History();
-  history.noteReplicas([1, 2]);
-  history.noteWrite({
-    transactionId: 5,
-    rows: new Map([[70, [['v2']]]]),
-    stored: [1, 2].map((backendId) => ({ tabletId: 7, backendId })),
-  });
-  for (const machine of machines.slice(0, 2)) holding(machine, 2);
-  const cluster = () => ({
-    catalog: catalogIn(JSON.stringify({ partitions: [partition], loads: [load] })),
-    members: new Map([member, memberOn(1), memberOn(2)].map((each, nth) => [nth + 1, each])),
-    tasks: [],
-    ended: [],
-  });
-  return { machines, replica, member, tablet, table, partition, load, history, cluster };
-}
-
-type Plant = (parts: ReturnType<typeof sound>) => unknown;
-
-function findings(plant: Plant) {
-  const parts = sound();
-  const { history } = parts;
-  const before = parts.cluster().catalog;
-  history.noteCatalog(before);
-  plant(parts);
-  const cluster = parts.cluster();
-  history.noteCatalog(cluster.catalog);
-  return [
-    ...auditCatalog(cluster.catalog, history, before.partitions),
-    ...auditTablets(cluster, history),
-    ...symptomsOf(cluster, history),
-  ];
-}
-
-const dropAll: Plant = ({ machines }) => machines.map(({ storage }) => storage.tablets.clear());
 
 test.each<[string, string, Plant]>([
   ['rows', 'last copy dropped', dropAll],
   ['rows', 'last copy removed', ({ tablet }) => tablet.replicas.splice(0)],
   ['rows', 'commit undone', ({ load }) => Object.assign(load, { status: 'ABORTED' })],
   ['rows', 'commit undone', ({ history }) => history.acknowledged.add('l2')],
-  ['rows', 'commit half done', ({ load }) => load.versions.push({ partitionId: 71, version: -1 })],
+  ['rows', 'commit without a version', ({ load }) => load.versions.push({ partitionId: 71, version: -1 })],
   ['rows', 'rows left out of a commit', ({ load }) => load.versions.pop()],
   ['rows', 'visible version fell', ({ partition }) => Object.assign(partition, { visibleVersion: 1 })],
   ['rows', 'partition vanished', ({ partition }) => Object.assign(partition, { place: 'ERASED' })],

@@ -159,8 +159,13 @@ export class History {
   }
 
   /** Whether a replica has replaced one on the same backend that had stored a transaction. */
-  isSuccessor(transactionId: number, tabletId: number, { id, backendId }: ListedReplica): boolean {
-    return this.wasStored(transactionId, tabletId, backendId) && id > (this.#newestAtWrite.get(transactionId) ?? id);
+  isSuccessor(transactionId: number, tabletId: number, replica: ListedReplica): boolean {
+    return this.wasStored(transactionId, tabletId, replica.backendId) && this.isNewcomer(transactionId, replica);
+  }
+
+  /** Whether a replica was added after a transaction had been written. */
+  isNewcomer(transactionId: number, { id }: ListedReplica): boolean {
+    return id > (this.#newestAtWrite.get(transactionId) ?? id);
   }
 
   /** Owes the rows of a transaction no longer. */

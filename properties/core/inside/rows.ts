@@ -100,15 +100,18 @@ function halfCommitted(catalog: Catalog, history: History): readonly Incident[] 
   const loads = history.committed.filter(
     ({ id, versions }) => !history.halfCommitted.has(id) && versions.some(({ version }) => version < 0),
   );
-  return loads.map(({ id, label }) => {
+  const live = new Set(catalog.partitions.flatMap(({ id, place }) => (place === 'LIVE' ? [id] : [])));
+  return loads.map(({ id, label, versions }) => {
     history.halfCommitted.add(id);
     for (const { tablet } of tabletsIn(catalog).filter(({ partition }) => history.hasWritten(id, partition.id))) {
       history.writtenOff.add(tablet.id);
       history.failed.add(tablet.id);
     }
+    // A known bug is recognised by this kind alone, so a commit that has failed otherwise gets another one.
+    const hasLostPartition = history.prepared.has(label) && versions.some(({ partitionId }) => !live.has(partitionId));
     return {
       check: 'rows',
-      kind: 'commit half done',
+      kind: hasLostPartition ? 'commit half done' : 'commit without a version',
       message: `${label} is committed, but has no version for one of its partitions`,
     };
   });
@@ -191,6 +194,8 @@ function wrongCredit(
 
 /** @param credited the replicas that are recorded with the load, and lack it */
 function factsOf(history: History, { partition, tablet }: Placed, credited: readonly ListedReplica[], { load }: Owed) {
+  const isWriter = (each: ListedReplica): boolean =>
+    history.wasStored(load.id, tablet.id, each.backendId) && !history.isNewcomer(load.id, each);
   return {
     isCredited: credited.length > 0,
     wasStoredThere: credited.some(({ backendId }) => history.wasStored(load.id, tablet.id, backendId)),
@@ -201,7 +206,8 @@ function factsOf(history: History, { partition, tablet }: Placed, credited: read
     wasCloning: credited.some((each) => history.wasCloning(load.id, each)),
     wasReplayed: history.replayed.has(load.id),
     wasPrepared: history.prepared.has(load.label),
-    outlivedItsLeader: history.handedOver.has(load.id),
+    // A new leader forgets who has written a load, which does no harm where every replica has.
+    outlivedItsLeader: history.handedOver.has(load.id) && !tablet.replicas.every(isWriter),
     overtookDrop: credited.some((each) => history.mayHaveOvertakenDrop(tablet.id, each)),
     isRevived: credited.some((each) => history.isRevived(tablet.id, each)),
     ...(history.recoveredAfterErasure.has(partition.id) && { recoveredAfterErasure: true }),

@@ -113,8 +113,9 @@ async function use(scene: Scene, cluster: Inventory): Promise<readonly Symptom[]
   return symptoms;
 }
 
-async function wrongAnswer(
-  { target, history }: Scene,
+/** What is wrong with the answer to a query of the table that has these tablets. */
+export async function wrongAnswer(
+  { target, history }: { readonly target: Pick<Audited, 'read' | 'labelOf'>; readonly history: History },
   table: string,
   tablets: readonly Placed[],
 ): Promise<readonly Symptom[]> {

@@ -9,12 +9,15 @@ import { Refusal } from '../refusal.ts';
 
 const NOT_FOUND = 404;
 
+/** The requests of a frontend that clean up. Each has its own rule for what is garbage, so it tells the causes of a loss apart. */
+export type CleanUp = 'a vacuum' | 'a full vacuum' | 'a deletion of tablets' | 'a deletion of a partition';
+
 /** A bucket as a compute node uses it. Each call rejects with a `Refusal` when the store fails. */
 export interface Bucket {
   /** Undefined when nothing is stored there. */
   get(key: string): Promise<string | undefined>;
   put(key: string, text: string): Promise<unknown>;
-  delete(key: string): Promise<unknown>;
+  delete(key: string, by?: CleanUp): Promise<unknown>;
   /** All keys that begin so. */
   keys(prefix: string): Promise<readonly string[]>;
 }

@@ -8,7 +8,7 @@ import { type Bundle, LakeTablet, type Log } from './tablet.ts';
  */
 export async function deleteTablets(folder: Folder, ids: readonly number[]): Promise<void> {
   const garbage = [...(await inLogs(folder, ids)), ...(await inVersions(folder, ids))];
-  await folder.remove(garbage);
+  await folder.remove(garbage, 'a deletion of tablets');
 }
 
 async function inLogs(folder: Folder, ids: readonly number[]): Promise<readonly string[]> {

@@ -2,7 +2,7 @@ import type { BucketAccess } from '../../../../adapters/objects/signedRequest.ts
 import { statusCodes } from '../../wire/messages/common.ts';
 import type { ShardPlace } from '../../wire/messages/starManager.ts';
 import { given, Refusal } from '../refusal.ts';
-import type { Bucket } from './bucket.ts';
+import type { Bucket, CleanUp } from './bucket.ts';
 
 const TIMEOUT_MS = 60_000;
 
@@ -44,8 +44,8 @@ export class Folder {
   }
 
   /** Removes objects, whether they are there or not. */
-  async remove(names: readonly string[]): Promise<void> {
-    for (const name of names) await this.#bucket.delete(this.prefix + name);
+  async remove(names: readonly string[], by?: CleanUp): Promise<void> {
+    for (const name of names) await this.#bucket.delete(this.prefix + name, by);
   }
 
   /** The names of all objects that begin so. */

@@ -34,11 +34,12 @@ export async function vacuumFully(worker: Pick<Worker, 'tablet'>, request: FullV
   const { folder } = await worker.tablet(tabletId);
   const versions = await versionsIn(folder);
   const expired = expiredAmong(versions, request);
-  await folder.remove(expired);
+  await folder.remove(expired, 'a full vacuum');
   const kept = [...versions].flatMap(([name, held]) => (expired.includes(name) ? [] : held));
   const named = new Set(kept.flatMap(({ segments }) => segments));
   await folder.remove(
     (await folder.names('data/')).filter((name) => !named.has(name) && writerOf(name) < oldestActiveId),
+    'a full vacuum',
   );
   await removeLogs(folder, oldestActiveId);
 }

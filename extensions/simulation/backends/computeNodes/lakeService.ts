@@ -131,7 +131,9 @@ export class LakeService {
 
   async #dropTable(body: Buffer): Promise<Buffer> {
     const { tabletId } = Lake.dropTableRequest.decode(body);
-    const { status } = await this.#each([tabletId], async ({ folder }) => folder.remove(await folder.names()));
+    const { status } = await this.#each([tabletId], async ({ folder }) =>
+      folder.remove(await folder.names(), 'a deletion of a partition'),
+    );
     return Lake.deletionResponse.encode({ status });
   }
 

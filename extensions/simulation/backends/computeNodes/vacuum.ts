@@ -39,7 +39,7 @@ export async function vacuum(worker: Pick<Worker, 'tablet'>, request: VacuumRequ
   for (const { tabletId, minVersion } of asked)
     plans.push(await planFor(await worker.tablet(tabletId), minVersion, request));
   const { folder } = await worker.tablet(first.tabletId);
-  await folder.remove([...plans.flatMap(({ garbage }) => garbage), ...expiredVersions(plans, request)]);
+  await folder.remove([...plans.flatMap(({ garbage }) => garbage), ...expiredVersions(plans, request)], 'a vacuum');
   if (request.deletesLogs === true) await removeLogs(folder, request.oldestActiveId ?? 0);
   return {
     version: Math.min(...plans.map(({ isDue, below }) => (isDue ? below : below - 1))),
@@ -81,5 +81,8 @@ function expiredVersions(plans: readonly Plan[], { retained = [], isBundled }: V
 /** Of all tablets in the folder. Nobody asks whether a transaction has been published. */
 export async function removeLogs(folder: Folder, oldestActiveId: number): Promise<void> {
   const logs = (await folder.names('log/')).filter((name) => !isVersionLog(name));
-  await folder.remove(logs.filter((name) => transactionIn(name) < oldestActiveId));
+  await folder.remove(
+    logs.filter((name) => transactionIn(name) < oldestActiveId),
+    'a vacuum',
+  );
 }

@@ -4,6 +4,7 @@ import { createMemoryStore } from '../../../../adapters/objects/memoryStore.ts';
 import { createShelf } from '../../../../adapters/objects/shelf.ts';
 import { Backends } from '../../backends/backends.ts';
 import { wait } from '../../backends/clock.ts';
+import type { CleanUp } from '../../backends/computeNodes/bucket.ts';
 import { PublicationQueue } from '../../backends/computeNodes/publicationQueue.ts';
 import type { LakeTablet } from '../../backends/computeNodes/tablet.ts';
 import type { Listeners, Machine } from '../../backends/machine.ts';
@@ -41,6 +42,8 @@ export class Outside {
   readonly orders: Order[] = [];
   /** What rewrites and publications have not found, by tablet, until it is taken out. */
   readonly misses = new Map<number, string>();
+  /** By key, the clean-up that has deleted an object. */
+  readonly cleanUps = new Map<string, CleanUp>();
   readonly properties = properties;
   /** Awaited before the frontend gets a file. */
   beforeFetch: (() => Promise<unknown> | undefined) | undefined;
@@ -72,7 +75,7 @@ export class Outside {
     );
     const publications = new PublicationQueue(clock);
     publications.hold(this.#holdsPublications);
-    const protocols = virtualProtocols(this.objects, {
+    const protocols = virtualProtocols(this.objects, this.cleanUps, {
       publications,
       onMiss: (id, message) => this.misses.set(id, message),
     });

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { ObjectStore } from '../../../../adapters/objects/store.ts';
-import type { Bucket } from '../../backends/computeNodes/bucket.ts';
+import type { Bucket, CleanUp } from '../../backends/computeNodes/bucket.ts';
 import type { Protocols } from '../../backends/computeNodes/worker.ts';
 import { Refusal } from '../../backends/refusal.ts';
 import { opensStore } from './store.ts';
@@ -22,7 +22,11 @@ export function headedServer(handle: Handler): (connection: Duplex) => void {
 }
 
 /** Those of compute nodes on the virtual network: the messages of gRPC as `Grpc.java` frames them, and a store in memory. */
-export function virtualProtocols(objects: ObjectStore, more: Pick<Protocols, 'publications' | 'onMiss'>): Protocols {
+export function virtualProtocols(
+  objects: ObjectStore,
+  cleanUps: Map<string, CleanUp>,
+  more: Pick<Protocols, 'publications' | 'onMiss'>,
+): Protocols {
   return {
     ...more,
     serve: headedServer,
@@ -32,17 +36,23 @@ export function virtualProtocols(objects: ObjectStore, more: Pick<Protocols, 'pu
     },
     bucket: (access) => {
       if (!opensStore(access)) throw new Refusal('the volume has a wrong address or wrong keys');
-      return bucketOn(objects);
+      return bucketOn(objects, cleanUps);
     },
   };
 }
 
-/** A bucket that is reached without a network. */
-export function bucketOn(objects: ObjectStore): Bucket {
+/**
+ * A bucket that is reached without a network.
+ * @param cleanUps gets the clean-up that has first deleted each key
+ */
+export function bucketOn(objects: ObjectStore, cleanUps = new Map<string, CleanUp>()): Bucket {
   return {
     get: (key) => objects.get(key).then((bytes) => bytes && Buffer.from(bytes).toString()),
     put: (key, text) => objects.put(key, Buffer.from(text)),
-    delete: (key) => objects.delete([key]),
+    delete: (key, by) => {
+      if (by !== undefined && !cleanUps.has(key)) cleanUps.set(key, by);
+      return objects.delete([key]);
+    },
     keys: async (prefix) => (await objects.list(prefix)).map(({ key }) => key),
   };
 }

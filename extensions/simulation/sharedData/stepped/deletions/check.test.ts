@@ -1,33 +1,13 @@
 import { expect, test } from 'vitest';
 import { snapshotsOff, snapshotsOn } from '../../../../../model/commands/script.ts';
-import type { Command } from '../../../../../model/scenario.ts';
-import { DeletionCheck } from './check.ts';
-import type { Stock, StockedJob, StockedTablet } from './stock.ts';
+import * as Deletions from '../../../testing/deletions.ts';
+import { found, job, type Moment, tablet } from '../../../testing/deletions.ts';
 
-/** A command, and what there is after it. Snapshots are given by their names. */
-interface Moment extends Partial<Stock> {
-  readonly command?: Command;
-  readonly begun?: readonly string[];
-  readonly listed?: readonly string[];
-}
-
-const tablet = (more: Partial<StockedTablet>): StockedTablet => ({ table: 't1', isShadow: false, keys: [], ...more });
-const job = (state: string, message = '', id = '1'): StockedJob => ({ id, table: 't1', state, message });
 const holding = (key: string, ...others: string[]) => ({
   tablets: [tablet({ keys: [key] })],
   stored: new Set([key, ...others]),
 });
 const noShard = 'failed to get shard 7: shard 7 not exist';
-
-function found(...moments: readonly Moment[]) {
-  const check = new DeletionCheck();
-  const rows = (names: readonly string[]) => names.map((name) => ({ SNAPSHOT_NAME: name }));
-  for (const { command = { do: 'heal' } as const, listed = [], begun = listed, ...stock } of moments) {
-    check.note(command, { kind: 'done' });
-    check.judge({ tablets: [], jobs: [], stored: new Set(), ...stock }, { snapshots: rows(listed), jobs: rows(begun) });
-  }
-  return check.inspect().incidents;
-}
 
 /** The snapshot s1 holds the object `old`. */
 const snapshotted: readonly Moment[] = [
@@ -84,17 +64,17 @@ test.each<readonly [string, readonly Moment[]]>([
   expect(found(...moments)).toEqual([]);
 });
 
-test('the known loss after a second job does not excuse one after the first', () => {
-  const after = (...jobs: StockedJob[]) =>
-    found(...snapshotted, { listed: ['s1'], jobs, ...holding('new') })[0]?.facts?.after;
-  expect([after(job('FINISHED')), after(job('FINISHED'), job('FINISHED', '', '2'))]).toEqual([
-    'at most one job',
-    'several jobs',
-  ]);
+test('a job that no view lists counts among the jobs of its table', () => {
+  const command = { do: 'unmodelled', action: 'switchFileBundling', table: 't1' } as const;
+  const [loss] = Deletions.afterSnapshot({ ...Deletions.alteredOnce, command }, 'a deletion of tablets');
+  expect(loss?.facts?.after).toBe('several jobs');
 });
 
-test('a job that no view lists counts among the jobs of its table', () => {
-  const command: Command = { do: 'unmodelled', action: 'switchFileBundling', table: 't1' };
-  const [loss] = found(...snapshotted, { command, listed: ['s1'], jobs: [job('FINISHED')], ...holding('new') });
-  expect(loss?.facts?.after).toBe('several jobs');
+test('a known loss does not hide a later one of the same table', () => {
+  const first = Deletions.deletion(Deletions.rollupDropped('rollup'), 'a deletion of tablets');
+  const second = Deletions.deletion({ tablets: [tablet({})], lost: 'table' }, 'a vacuum');
+  expect(found(...Deletions.snapshotted(), first, second).map(({ facts }) => facts)).toMatchObject([
+    { deletedBy: 'a deletion of tablets', after: 'a dropped rollup' },
+    { deletedBy: 'a vacuum', after: 'no change of the tablet' },
+  ]);
 });

@@ -1,7 +1,10 @@
 import type { Incident, Inspection } from '../../../../../adapters/adapter.ts';
 import type { Command, Outcome } from '../../../../../model/scenario.ts';
-import { Circumstances, type Victim } from './circumstances.ts';
+import { Circumstances, type Owner } from './circumstances.ts';
 import type { Stock } from './stock.ts';
+
+/** Who has needed what was deleted. */
+type Victim = 'a table' | 'a job' | 'the kept snapshot';
 
 /** How the nodes and the star manager say that an object or a shard is not there. */
 const GONE = /Not found: |shard\b.*\bnot exist/i;
@@ -19,9 +22,9 @@ export class DeletionCheck {
   #makesSnapshots = false;
   readonly #circumstances = new Circumstances();
   /** What the tables needed after the last command; undefined if that is not known. */
-  #last: ReadonlyMap<string, string> | undefined;
-  /** By snapshot, the keys that it needs, each with its table. */
-  readonly #captured = new Map<string, ReadonlyMap<string, string>>();
+  #last: ReadonlyMap<string, Owner> | undefined;
+  /** By snapshot, the keys that it needs, each with its tablet. */
+  readonly #captured = new Map<string, Map<string, Owner>>();
   readonly #finished = new Set<string>();
   readonly #reported = new Set<string>();
   readonly #news: Incident[] = [];
@@ -39,19 +42,16 @@ export class DeletionCheck {
 
   /** Judges the stock after a command. */
   judge(stock: Stock, seen: Snapshots): void {
-    const needed = new Map(stock.tablets.flatMap(({ table, keys }) => keys.map((key) => [key, table] as const)));
-    this.#circumstances.noteJobs(
-      stock.jobs,
-      seen.snapshots.some(({ SNAPSHOT_NAME: name }) => !this.#finished.has(name)),
-    );
+    const needed = new Map(stock.tablets.flatMap((tablet) => tablet.keys.map((key) => [key, tablet] as const)));
+    const newSnapshots = seen.snapshots.map((row) => row.SNAPSHOT_NAME).filter((name) => !this.#finished.has(name));
+    this.#circumstances.noteStock(stock, newSnapshots);
     this.#capture(needed, seen);
     this.#last = needed;
     this.#judgeTablets(stock);
     for (const { table, state, message } of stock.jobs)
       if (state === 'CANCELLED' && GONE.test(message)) this.#report('a job', table, message);
     const kept = this.#makesSnapshots ? seen.snapshots.at(-1)?.SNAPSHOT_NAME : undefined;
-    for (const [key, table] of this.#captured.get(kept ?? '') ?? [])
-      if (!stock.stored.has(key)) this.#report('the kept snapshot', table, `${kept} has lost ${key}`);
+    if (kept !== undefined) this.#judgeSnapshot(kept, stock);
   }
 
   /** What was found since the last call. */
@@ -60,7 +60,7 @@ export class DeletionCheck {
   }
 
   /** Nobody sees the moment of a capture. So a snapshot is held only to what the tables needed from before its job until it was listed. */
-  #capture(needed: ReadonlyMap<string, string>, { jobs, snapshots }: Snapshots): void {
+  #capture(needed: ReadonlyMap<string, Owner>, { jobs, snapshots }: Snapshots): void {
     for (const { SNAPSHOT_NAME: name } of jobs.filter((job) => !this.#finished.has(job.SNAPSHOT_NAME))) {
       const before = this.#captured.get(name) ?? this.#last ?? [];
       this.#captured.set(name, new Map([...before].filter(([key]) => needed.has(key))));
@@ -76,17 +76,23 @@ export class DeletionCheck {
     }
   }
 
-  #report(victim: Victim, table: string, evidence: string): void {
+  /** Each loss is judged when it is first seen, since later commands are no part of its cause. */
+  #judgeSnapshot(name: string, { stored }: Stock): void {
+    const needed = this.#captured.get(name) ?? new Map<string, Owner>();
+    for (const [key, owner] of needed) {
+      if (stored.has(key)) continue;
+      needed.delete(key);
+      const facts = this.#circumstances.ofSnapshotLoss(name, key, owner);
+      this.#report('the kept snapshot', owner.table, `${name} has lost ${key}`, facts);
+    }
+  }
+
+  /** A table is reported once for each cause, so that a known loss does not hide the next one. */
+  #report(victim: Victim, table: string, evidence: string, facts = this.#circumstances.ofNamedLoss(evidence)): void {
     const kind = `${victim} has lost what it needs`;
-    if (this.#reported.has(`${kind} ${table}`)) return;
-    this.#reported.add(`${kind} ${table}`);
-    const message = `${victim} has lost what it needs of ${table}: ${evidence}`;
-    this.#news.push({
-      check: 'deletion',
-      kind,
-      table,
-      message,
-      facts: this.#circumstances.factsOf(victim, table, evidence),
-    });
+    const loss = JSON.stringify([kind, table, facts]);
+    if (this.#reported.has(loss)) return;
+    this.#reported.add(loss);
+    this.#news.push({ check: 'deletion', kind, table, message: `${kind} of ${table}: ${evidence}`, facts });
   }
 }

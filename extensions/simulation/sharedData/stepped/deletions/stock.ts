@@ -4,12 +4,14 @@ import type { Wire } from '../../../../../adapters/starrocks/connection/wire.ts'
 import { cell, rowsIn } from '../../../../../adapters/starrocks/sharedData/catalog.ts';
 import { doubleQuoted, quoted } from '../../../../../adapters/starrocks/statements/quoting.ts';
 import type { SharedTableView } from '../../../../../model/views/sharedData.ts';
+import type { CleanUp } from '../../../backends/computeNodes/bucket.ts';
 import { Refusal } from '../../../backends/refusal.ts';
 import type { Jvm } from '../../../stepping/jvm.ts';
 import type { Outside } from '../outside.ts';
 
 /** A tablet that the catalog lists. */
 export interface StockedTablet {
+  readonly id: number;
   readonly table: string;
   /** A job still fills it, so it has no visible version. */
   readonly isShadow: boolean;
@@ -35,6 +37,8 @@ export interface Stock {
   readonly tablets: readonly StockedTablet[];
   readonly jobs: readonly StockedJob[];
   readonly stored: ReadonlySet<string>;
+  /** By key, the clean-up that has deleted an object. */
+  readonly cleanUps: ReadonlyMap<string, CleanUp>;
 }
 
 /** Takes the stock of these tables. No time passes meanwhile. */
@@ -43,11 +47,11 @@ export async function takeStock(jvm: Jvm, outside: Outside, tables: readonly Sha
   for (const table of tables)
     for (const { id, version } of await tabletsOf(jvm.observingWire, table)) {
       const found = await jvm.simulation.until(lookUp(outside, id, version), false);
-      tablets.push({ table: table.name, isShadow: version === undefined, ...found, miss: outside.misses.get(id) });
+      tablets.push({ id, table: table.name, isShadow: version === undefined, ...found, miss: outside.misses.get(id) });
     }
   outside.misses.clear();
   const stored = new Set((await outside.objects.list('')).map(({ key }) => key));
-  return { tablets, jobs: await jobsOf(jvm.observingWire, tables), stored };
+  return { tablets, jobs: await jobsOf(jvm.observingWire, tables), stored, cleanUps: outside.cleanUps };
 }
 
 async function lookUp(outside: Outside, id: number, version?: number): Promise<Pick<StockedTablet, 'keys' | 'lack'>> {
