@@ -17,7 +17,7 @@ inputs:
     description: Whether a change that breaks no promise (exit code 3) fails the step, `true` or `false`.
     default: 'true'
   fail-unchecked:
-    description: For `compare`, `true` fails the step (exit code 2) if none of the changed code was tried.
+    description: For `compare`, whether a change that was not tried fails the step (exit code 2), `true` or `false`. By default it does so in the code of the five subjects.
   deviations:
     description: For `certify`, a file of known deviations, or the name of a shipped list.
   baseline:

@@ -19,9 +19,27 @@ export interface Mention {
   readonly role?: 'lock' | 'state';
 }
 
+/** A table property, a running job or a setting that a line asks about. */
+export interface Need {
+  /** The method itself, or one of its nearest callers. */
+  readonly method: string;
+  /** It is 0 if the name of that method tells the need. */
+  readonly line: number;
+  /** Such as `the table property colocate_with`. */
+  readonly text: string;
+}
+
+/** A line that a cluster with replicas cannot run, as a whole or in part. */
+export interface SharedDataLine {
+  readonly line: number;
+  readonly isWhole: boolean;
+}
+
 /** What a build's own code says about one of its methods. */
 export interface Surroundings {
   /** The nearest first, and each only once. */
   readonly guards: readonly Guard[];
   readonly mentions: readonly Mention[];
+  readonly needs?: readonly Need[];
+  readonly sharedDataLines?: readonly SharedDataLine[];
 }

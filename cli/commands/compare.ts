@@ -7,7 +7,7 @@ import { Session } from '../../extensions/compare/cli/session.ts';
 import { comparisonText } from '../../extensions/compare/cli/text.ts';
 import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
 import { bugScenarios } from '../../extensions/compare/files/bugScenarios.ts';
-import { type ComparisonResult, isUnchecked, type RecordedBase } from '../../extensions/compare/index.ts';
+import { type ComparisonResult, failsUnchecked, type RecordedBase } from '../../extensions/compare/index.ts';
 import {
   defaultComparisonFolder,
   expectComparisonFolder,
@@ -46,7 +46,7 @@ interface CompareOptions extends ReportingOptions, ProfileOptions, Partial<DrawO
   readonly accept?: string;
   readonly time?: number;
   readonly bail?: true;
-  readonly failUnchecked?: true;
+  readonly failUnchecked?: boolean;
   readonly upgrade?: true;
   readonly confirm: boolean;
   readonly fixedBugs: boolean;
@@ -93,7 +93,11 @@ export function defineCompare(command: Command, context: Context): void {
     .option('--accept <file>', 'changes that a reviewer has accepted, from the accept.yaml of a report')
     .option('--out <dir>', 'folder of the report', defaultComparisonFolder)
     .option('--bail', 'end the search with the first scenario that shows a change')
-    .option('--fail-unchecked', 'end with exit code 2 if none of the changed code of two frontends was tried')
+    .option(
+      '--fail-unchecked',
+      'end with exit code 2 for an untried change anywhere in a frontend, not only in the five subjects',
+    )
+    .option('--no-fail-unchecked', 'end with exit code 0 even if a change in the five subjects was not tried')
     .option('--no-confirm', 'do not run findings again on fresh JVMs; the logs then have only errors')
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of the StarRocks bugs that the base lacks')
     .option('--without <commands>', 'commands that no scenario may have, separated by commas', commandsValue);
@@ -159,7 +163,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
   const found = await progress.during(() => session.run());
   // An interrupt ends the builds, which the search takes for their failure.
   if (!isInterrupted) await publish(found, session.logs, options, context);
-  const verdict = options.failUnchecked === true && isUnchecked(found) ? 'unknown' : found.verdict;
+  const verdict = failsUnchecked(found, options.failUnchecked) ? 'unknown' : found.verdict;
   context.exitWith(isInterrupted ? exits.interrupted : exitCodes[verdict]);
 }
 

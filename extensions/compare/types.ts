@@ -220,6 +220,10 @@ export interface MethodCoverage {
   readonly deciding?: readonly number[];
   /** The nearest statements, jobs, settings and table properties that decide whether the method runs. */
   readonly guards?: readonly Guard[];
+  /** The table properties, running jobs and settings that stand between the scenarios and its untried lines. */
+  readonly needs?: readonly string[];
+  /** It belongs to the code of the kit's five subjects. */
+  readonly isOfSubjects?: true;
 }
 
 /** Where the code of two builds differs, and how much of that the scenarios of the search have run on the target. */
@@ -240,6 +244,8 @@ export interface CodeChange {
   readonly noneRan?: true;
   /** The same by the stricter count: no changed condition went both ways, and no changed loop or look-up had anything to work on. */
   readonly noneTried?: true;
+  /** The code of the kit's five subjects has changed, and by that count none of those changes was tried. */
+  readonly subjectsUntried?: true;
 }
 
 /** A scenario that shows a bug on a build which has it. */
@@ -296,6 +302,8 @@ export interface ComparisonOptions extends SearchOptions {
    * is `unknown`. A run that was given up goes on until its adapter is closed.
    */
   readonly overtimeMs?: number | undefined;
+  /** After so long the comparison ends in the middle of whatever it does. That run, too, goes on until its adapter is closed. */
+  readonly hardLimitMs?: number | undefined;
   /** Called for each symptom as soon as it stands. A later scenario, or a fresh process, can still withdraw it. */
   readonly onFinding?: (finding: Change) => void;
   /** Called at the start with a function that gives the result so far, as if the search had ended early for this reason. */

@@ -95,6 +95,7 @@ describe('the inputs', () => {
   test.each(['true', 'false'])('pass on fail-unchecked: %s', (value) => {
     const words = argumentsOf({ base, target, 'fail-unchecked': value });
     expect(String(words.includes('--fail-unchecked'))).toBe(value);
+    expect(words.includes('--no-fail-unchecked')).toBe(value === 'false');
   });
 
   test('of a night name a baseline that is not the target', () => {

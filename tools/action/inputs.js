@@ -117,7 +117,7 @@ export function argumentsOf(inputs) {
     time: inputs.time ?? (runs === undefined && !runsTheList(inputs) ? '5m' : undefined),
     ...{ accept, deviations, runs, seed, suite, out: reportOf(inputs) },
   };
-  const flags = inputs['fail-unchecked'] === 'true' ? ['--fail-unchecked'] : [];
+  const flags = { true: ['--fail-unchecked'], false: ['--no-fail-unchecked'] }[inputs['fail-unchecked'] ?? ''] ?? [];
   return [
     command,
     ...flags,

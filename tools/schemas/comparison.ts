@@ -198,6 +198,8 @@ const methodCoverage = closed<MethodCoverage>({
   empty: optional('Those with a look-up that never found anything.', listOf(count)),
   deciding: optional('Those with a condition, a loop or a look-up.', listOf(count)),
   guards: optional('What decides whether the method runs, the nearest of each kind first.', listOf(guard)),
+  needs: optional('What stands between the scenarios and its untried lines.', listOf(words)),
+  isOfSubjects: optional('It belongs to the code of the five subjects.', exactly(true)),
 });
 
 const codeChange = closed<CodeChange>({
@@ -209,6 +211,7 @@ const codeChange = closed<CodeChange>({
   byMethod: optional(listOf(methodCoverage)),
   noneRan: optional('The code differs, and no changed line is known to have run in a scenario.', exactly(true)),
   noneTried: optional('The same by the stricter count, which --fail-unchecked uses.', exactly(true)),
+  subjectsUntried: optional('The same of the changes in the code of the five subjects.', exactly(true)),
 });
 
 const sourceLine = closed<SourceLine>({

@@ -135,9 +135,11 @@ export class Builds {
 
 /** Only prose can quote a secret. Other texts must stay as they are, or they would no longer replay. */
 function withoutSecrets<T>(result: T, targets: readonly OpenBuild[]): T {
-  const redacted = (key: string, value: unknown): unknown =>
-    typeof value === 'string' && ['Error', 'message', 'reason', 'title', 'first', 'second'].includes(key)
+  const redacted = (key: string, value: unknown): unknown => {
+    if (key === 'ending' && Array.isArray(value)) return value.map((sentence) => redacted('message', sentence));
+    return typeof value === 'string' && ['Error', 'message', 'reason', 'title', 'first', 'second'].includes(key)
       ? targets.reduce((text, { redact }) => redact(text), value)
       : value;
+  };
   return JSON.parse(JSON.stringify(result, redacted));
 }

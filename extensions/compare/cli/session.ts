@@ -19,7 +19,7 @@ import {
 import { labels, titleOf } from '../reports/titles.ts';
 import { isAboutUpgrade } from '../results/acceptances.ts';
 import { mergedResults } from '../results/merge.ts';
-import { changedFilesOf } from '../scenarios/changeCoverage.ts';
+import { changeCoverageOf } from '../scenarios/changeCoverage.ts';
 import { type ClusterKind, clustersFor } from '../scenarios/clusters.ts';
 import { OVERTIME_MS } from '../search/driver.ts';
 import { Builds, isFrontend } from './builds.ts';
@@ -27,6 +27,9 @@ import { differingFiles } from './jars.ts';
 
 /** Where another kind of cluster follows, the first gets its share of `--time`. After a finding, the second starts only if it gets the least. */
 const shares = { first: 0.55, least: 0.3 };
+
+/** Frontends are given up at this share of `--time`. That leaves time to end them and to write the report within a tenth more. */
+const HARD_LIMIT = 1.04;
 
 /** What the command line asks for. */
 export interface Request
@@ -90,7 +93,7 @@ export class Session {
     const second = () => this.#with(other === 'snapshots', (opened) => this.#compare(opened, other));
     if (first === undefined) return second();
     if (!kinds.includes(other)) return first;
-    if (first.reason !== undefined || (first.changes.length > 0 && !this.#goesOnAfterFinding())) {
+    if (first.reason !== undefined || !this.#hasTimeAfter(first)) {
       this.#remarks.push(`the search ended before ${other} were compared`);
       return first;
     }
@@ -112,17 +115,19 @@ export class Session {
     return hasSharedData ? ['snapshots', 'replicas'] : ['replicas', 'snapshots'];
   }
 
-  #goesOnAfterFinding(): boolean {
+  #hasTimeAfter({ changes }: ComparisonResult): boolean {
     const { bail, timeMs = Number.POSITIVE_INFINITY } = this.#request;
-    return bail !== true && this.#progress.elapsedMs + this.#startMs < (1 - shares.least) * timeMs;
+    const startedMs = this.#progress.elapsedMs + this.#startMs;
+    if (changes.length === 0) return startedMs < timeMs;
+    return bail !== true && startedMs < (1 - shares.least) * timeMs;
   }
 
   async #clustersOf(opened: Opened): Promise<readonly ClusterKind[]> {
     const { suites } = this.#request;
     if (suites !== undefined) return suites.some(isSharedDataSuite) ? ['replicas', 'snapshots'] : ['replicas'];
     if (this.#request.upgrade === true) return ['replicas', 'snapshots'];
-    const files = await changedFilesOf(opened);
-    const kinds = clustersFor(files);
+    const { files = [], changed = [] } = (await changeCoverageOf(opened)) ?? {};
+    const kinds = clustersFor(files, changed);
     const choice = `chosen from ${counted(files.length, 'changed file')}: scenarios with ${kinds.join(' and with ')}`;
     this.#progress.say(choice);
     this.#remarks.push(`${choice}; --suite chooses others`);
@@ -184,6 +189,7 @@ export class Session {
       timeLimitMs: searchTime('comparison', timeMs && share * timeMs, progress.elapsedMs),
       // A violation may use the time of the other kind of cluster.
       overtimeMs: OVERTIME_MS + (1 - share) * (timeMs ?? 0),
+      hardLimitMs: timeMs && isFrontend(this.#request.target) ? HARD_LIMIT * timeMs - progress.elapsedMs : undefined,
       onStart: (soFar) => {
         this.#soFar = soFar;
       },

@@ -2,6 +2,7 @@ import { Aliases } from '../../../engine/running/timeline/aliases.ts';
 import type { Alias } from '../../../engine/running/timeline/types.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
+import { clip } from '../../../reports/text.ts';
 import { consequencesFor } from '../recovery/consequences.ts';
 import { acknowledgedIn } from '../recovery/damage.ts';
 import type { Recovery } from '../recovery/recovery.ts';
@@ -15,6 +16,7 @@ import { shownOnlyBy } from './counterparts.ts';
 
 const MOST_DIFFERENCES = 12;
 const MOST_CONSEQUENCES = 6;
+const MESSAGE_LENGTH = 120;
 
 /** The columns that count tablets, or what has them. */
 const COUNT = /^(Tablet|Replica|Index|Partition|Table)(Num|Count)$/;
@@ -107,7 +109,10 @@ function healthOf(state: State, table: string): string {
 /** Tells a table without loads from one whose loads do not show. */
 function readOf({ looks, at }: Trace, step: number, table: string): string {
   const outcome = looks[step]?.after?.outcome;
-  if (outcome?.kind !== 'answered') return ', and a query fails';
+  // A run that has ended before its last query says nothing about that query.
+  if (outcome === undefined) return '';
+  if (outcome.kind !== 'answered')
+    return `, and a query fails${'message' in outcome ? `: ${clip(outcome.message, MESSAGE_LENGTH)}` : ''}`;
   const own = looks.flatMap(({ after }) =>
     after && 'load' in after.command && 'table' in after.command && after.command.table === table
       ? after.command.load

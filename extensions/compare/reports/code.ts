@@ -26,6 +26,12 @@ export function codeShare(code: CodeChange): string {
   return `${tried} of ${counted(lines, 'changed line')} ${tried === 1 ? 'was' : 'were'} tried${unmeasured}`;
 }
 
+/** Why a change counts as not checked. */
+export function uncheckedShare(code: CodeChange): string {
+  if (code.subjectsUntried !== true) return codeShare(code);
+  return `nothing was tried of the changes to quorums, clones, balancing or snapshots; ${codeShare(code)}`;
+}
+
 /** As in a diff, old and new lines both count. */
 function lineCounts({ lines, neverRan, partlyRan, byMethod }: CodeChange): Record<'lines' | 'ran' | 'tried', number> {
   if (byMethod === undefined)
@@ -62,7 +68,8 @@ function byLine({ lines, neverRan, partlyRan }: CodeChange): string[] {
 }
 
 function byMethod(all: readonly MethodCoverage[]): string[] {
-  const open = [...grouped(all, ({ method }) => method)].filter(([, sides]) =>
+  const subjectsFirst = all.toSorted((one, other) => Number(other.isOfSubjects ?? 0) - Number(one.isOfSubjects ?? 0));
+  const open = [...grouped(subjectsFirst, ({ method }) => method)].filter(([, sides]) =>
     sides.some((each) => untriedIn(each).length > 0),
   );
   const isUnrun = (sides: readonly MethodCoverage[]): boolean =>
@@ -94,8 +101,11 @@ function wayTo(sides: readonly MethodCoverage[]): string {
     return names.length === 0 ? [] : [`the ${noun} ${names.join(' or ')}`];
   };
   const ways = [...named('statement', 'statement'), ...named('job', 'background job')];
-  const values = [...named('setting', 'setting'), ...named('property', 'table property')];
+  const needs = [...new Set(sides.flatMap((each) => each.needs ?? []))].map((need) => plain(need));
+  // What is read somewhere on the way is only a guess beside what the lines themselves ask about.
+  const values = needs.length > 0 ? [] : [...named('setting', 'setting'), ...named('property', 'table property')];
   return [
+    needs.length > 0 ? `. That depends on ${needs.join(', or on ')}` : '',
     ways.length > 0 ? `. It is reached by ${ways.join(', or by ')}` : '',
     values.length > 0 ? `. It may depend on ${values.join(', or on ')}` : '',
   ].join('');

@@ -2,12 +2,12 @@ import { commandOf, type Disagreement } from '../../../adapters/adapter.ts';
 import { disagreementFolder } from '../../../reports/stepped/disagreements.ts';
 import { counted } from '../../../reports/text.ts';
 import { type ComparisonResult, isUnchecked } from '../index.ts';
-import { codeLines, codeShare, untriedLines } from './code.ts';
+import { codeLines, codeShare, uncheckedShare, untriedLines } from './code.ts';
 
 /** The verdict in one line. */
 export function verdictLine(result: ComparisonResult): string {
   const { verdict, changes, accepted, reason, code, runs, upgrades } = result;
-  if (code !== undefined && isUnchecked(result)) return `not checked: ${codeShare(code)}`;
+  if (code !== undefined && isUnchecked(result)) return `not checked: ${uncheckedShare(code)}`;
   const nothing = runs === 0 && upgrades !== undefined ? 'no incompatibility' : 'no change';
   const lines = {
     unchanged: accepted.length === 0 ? nothing : `${nothing} but what is accepted`,
@@ -35,7 +35,8 @@ export function scopeLines(result: ComparisonResult): string[] {
   const held = result.code === undefined ? '' : ' or a thread was held';
   const fixtures = result.replayed === undefined ? '' : ` and ${counted(result.replayed, 'fixture')} of fixed bugs`;
   const parted = compared < commands ? `, of which ${compared} came before the builds parted${held}` : '';
-  const untried = result.code === undefined ? [] : untriedLines(result.code);
+  // Races and shrinking are not measured, so a finding can come from a line that does not count as tried.
+  const untried = result.code === undefined || result.changes.length > 0 ? [] : untriedLines(result.code);
   return [
     ...untried,
     `base ${base}, target ${target}, profile ${profile}, seed ${seed}`,

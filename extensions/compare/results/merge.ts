@@ -64,5 +64,7 @@ function leftByBoth(one: MethodCoverage, other: MethodCoverage): MethodCoverage 
     atStart: common('atStart'),
     untaken: common('untaken'),
     empty: common('empty'),
+    // Only the cluster that has come to a method knows what stands in the way there.
+    ...(other.neverRan.length < one.neverRan.length && { needs: other.needs ?? [] }),
   };
 }

@@ -55,6 +55,19 @@ describe('a violation', () => {
 
 test.each([
   [[], ['replicas']],
+  [[{ line: 2, isWhole: true }], ['replicas']],
+  [[{ line: 1, isWhole: true }], ['snapshots']],
+  [[{ line: 1, isWhole: false }], ['replicas', 'snapshots']],
+])('a change of line 1, where %j needs shared data, is compared with %j', (sharedDataLines, kinds) => {
+  const file = 'com/starrocks/transaction/PublishVersionDaemon.java';
+  const lines = [{ number: 1, digest: 1, targets: [], probe: 0, branches: [] }];
+  const method = { file, name: 'PublishVersionDaemon.publish', digest: 1, lines };
+  const surroundings = { guards: [], mentions: [], sharedDataLines };
+  expect(clustersFor([file], [{ method, lines, surroundings }])).toEqual(kinds);
+});
+
+test.each([
+  [[], ['replicas']],
   [['clone/TabletScheduler'], ['replicas']],
   [['lake/snapshot/ClusterSnapshotMgr', 'server/StorageVolumeMgr'], ['snapshots']],
   [['leader/CheckpointController'], ['replicas', 'snapshots']],

@@ -12,9 +12,18 @@ export function verdictOf([worst]: readonly Change[], reason: string | undefined
   return worst === undefined ? 'unchanged' : 'changed';
 }
 
-/** Whether the builds have behaved alike, but none of the changed code counts as tried. */
+/** Whether the builds have behaved alike, but none of the changed code counts as tried, or none of that of the five subjects. */
 export function isUnchecked({ verdict, code, accepted }: ComparisonResult): boolean {
-  return verdict === 'unchanged' && (code?.noneTried ?? code?.noneRan) === true && accepted.length === 0;
+  const isUntried = code?.subjectsUntried ?? code?.noneTried ?? code?.noneRan;
+  return verdict === 'unchanged' && isUntried === true && accepted.length === 0;
+}
+
+/**
+ * Whether a comparison fails because its change was not checked.
+ * @param failUnchecked the user's choice for all code. Without one, only the code of the five subjects must be checked.
+ */
+export function failsUnchecked(result: ComparisonResult, failUnchecked?: boolean): boolean {
+  return isUnchecked(result) && (failUnchecked ?? result.code?.subjectsUntried === true);
 }
 
 /** A frontend that cannot be stepped advises real time, in which nothing can be compared. */

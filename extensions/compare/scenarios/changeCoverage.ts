@@ -17,6 +17,7 @@ import { untriedIn } from '../untried.ts';
 import { type Concurrency, concurrencyOf, cuesOf, type Edit, guardsOf } from './aim.ts';
 import type { Drawn, Guide } from './draw.ts';
 import { Edits } from './edits.ts';
+import { isSubjectFile } from './subjectCode.ts';
 
 /** Changed files get probes on demand, unless there are more than in any pull request. */
 const MOST_FILES = 200;
@@ -25,7 +26,7 @@ const MOST_SURROUNDED = 300;
 
 /** Follows how much of the code in which the builds differ has run, and knows the ways to it. Only the base can show the way to a deleted line. */
 export class ChangeCoverage implements Guide {
-  readonly changed: readonly ChangedMethod[];
+  readonly changed: readonly Edit[];
   readonly otherFiles: readonly string[];
   /** The methods of the target in which a race may be new. */
   readonly racing: readonly ChangedMethod[];
@@ -128,7 +129,7 @@ export class ChangeCoverage implements Guide {
 
   /** What differs, and what of it has not run so far on the builds that run. */
   summary(sides: readonly Side[]): CodeChange {
-    const byMethod = sides.flatMap((side) => this.#edits[side].coverage().map((each) => ({ side, ...each })));
+    const byMethod = sides.flatMap((side) => this.#edits[side].explainedCoverage().map((each) => ({ side, ...each })));
     return codeChangeOf([...new Set(this.changed.map(({ method }) => method.name))], this.otherFiles, byMethod);
   }
 }
@@ -150,13 +151,10 @@ export function codeChangeOf(
   const partlyRan = places(({ untaken }) => untaken).filter((place) => ran.has(place));
   const noneRan =
     methods.length + otherFiles.length > 0 && byMethod.every((each) => each.neverRan.length === each.lines.length);
-  // A line that only prepares a condition or a look-up shows nothing while that has not been tried.
-  const deciding = byMethod.some((each) => (each.deciding ?? []).length > 0);
-  const noneTried =
-    methods.length + otherFiles.length > 0 &&
-    byMethod.every((each) =>
-      (deciding ? (each.deciding ?? []) : each.lines).every((line) => untriedIn(each).includes(line)),
-    );
+  const noneTried = methods.length + otherFiles.length > 0 && isNoneTried(byMethod);
+  // Lines that were tried elsewhere in the frontend say nothing about those of the subjects.
+  const ofSubjects = byMethod.filter(({ isOfSubjects }) => isOfSubjects === true);
+  const subjectsUntried = (ofSubjects.length > 0 || otherFiles.some(isSubjectFile)) && isNoneTried(ofSubjects);
   return {
     methods,
     otherFiles,
@@ -166,13 +164,16 @@ export function codeChangeOf(
     byMethod,
     ...(noneRan && { noneRan }),
     ...(noneTried && { noneTried }),
+    ...(subjectsUntried && { subjectsUntried }),
   };
 }
 
-/** The source files in which two builds differ. There are none unless both tell their code. */
-export async function changedFilesOf(options: ComparisonOptions): Promise<readonly string[]> {
-  const code = await codeOf(options);
-  return code === undefined ? [] : new ChangeCoverage(code.base, code.target).files;
+/** A line that only prepares a condition or a look-up shows nothing while that has not been tried. */
+function isNoneTried(byMethod: readonly MethodCoverage[]): boolean {
+  const hasDeciding = byMethod.some(({ deciding = [] }) => deciding.length > 0);
+  return byMethod.every((each) =>
+    (hasDeciding ? (each.deciding ?? []) : each.lines).every((line) => untriedIn(each).includes(line)),
+  );
 }
 
 /** Undefined unless both builds tell their code. */

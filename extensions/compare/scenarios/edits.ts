@@ -12,6 +12,8 @@ import type { MethodCoverage } from '../types.ts';
 import { untriedIn } from '../untried.ts';
 import { type Approach, approachesTo, type Edit } from './aim.ts';
 import type { Drawn } from './draw.ts';
+import { needsOf } from './needs.ts';
+import { isSubjectEdit } from './subjectCode.ts';
 import { coverageOf, probesOf } from './tried.ts';
 
 /** After fewer runs all code still looks rare. */
@@ -49,6 +51,8 @@ export class Edits {
   readonly #reached = new Map<number, Reach>();
   /** Also those that have run outside the search. */
   readonly #ran = new Set<number>();
+  /** Of the callers. */
+  readonly #ranOnTheWay = new Set<number>();
   readonly #atStart: ReadonlySet<number>;
   /** By source, whether each run has entered one of the methods. */
   readonly #entries = new Map<string | undefined, boolean[]>();
@@ -115,6 +119,7 @@ export class Edits {
   /** Notes what any run has hit, without keeping the way there. */
   note(hits: Hits): void {
     for (const probe of this.#probes) if (hits.has(probe)) this.#ran.add(probe);
+    for (const probe of this.#probesOnTheWay) if (hits.has(probe)) this.#ranOnTheWay.add(probe);
   }
 
   /** Whether no run of a source has entered these methods, although another has. */
@@ -172,5 +177,24 @@ export class Edits {
   /** What has been tried of each method. */
   coverage(): Omit<MethodCoverage, 'side'>[] {
     return coverageOf(this.changed, this.#ran, this.#atStart);
+  }
+
+  /** The same with what only a report needs. */
+  explainedCoverage(): Omit<MethodCoverage, 'side'>[] {
+    const ran = new Set([...this.#ran, ...this.#ranOnTheWay]);
+    return this.coverage().map((coverage) => {
+      const edits = this.changed.filter(
+        ({ method }) => method.file === coverage.file && method.name === coverage.method,
+      );
+      const needs = edits.flatMap((edit) => {
+        const lines = edit.lines.filter(({ number }) => untriedIn(coverage).includes(number));
+        return lines.length === 0 ? [] : needsOf({ ...edit, lines }, this.#approaches.get(edit) ?? [], ran);
+      });
+      return {
+        ...coverage,
+        ...(needs.length > 0 && { needs: [...new Set(needs)] }),
+        ...(edits.some(isSubjectEdit) && { isOfSubjects: true }),
+      };
+    });
   }
 }

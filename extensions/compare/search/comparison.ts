@@ -46,6 +46,10 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
   /** The acceptances that hold. */
   holding: readonly Acceptance[] = [];
   wasBrokenOff = false;
+  /** Whether a run is being judged. That takes no time unless the builds have differed in it. */
+  isExamining = false;
+  /** Whether the fixtures are running whose fix the change could have undone. */
+  isReplayingRequired = false;
   /** The changes as fresh processes have left them, once their confirmation has begun. */
   confirmed: readonly Change[] | undefined;
   #laws: readonly Symptom[] = [];
@@ -143,9 +147,14 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
 
   async #examine(run: Run): Promise<void> {
     const goesOn = (): boolean => !(this.#announce().some(isViolation) && this.budget.hasBailed);
-    await this.findings.add(run, goesOn);
-    for await (const attempt of this.sides.live?.hangsAfter(run, this.coverage) ?? [])
-      await this.findings.add(attempt, goesOn);
+    const add = (each: Run): Promise<unknown> => {
+      this.isExamining = true;
+      return this.findings.add(each, goesOn).finally(() => {
+        this.isExamining = false;
+      });
+    };
+    await add(run);
+    for await (const attempt of this.sides.live?.hangsAfter(run, this.coverage) ?? []) await add(attempt);
     await this.findings.incidents.followCycles();
   }
 

@@ -1,6 +1,6 @@
-import { DisagreementError, type TargetError, UnreliableError } from '../../../adapters/adapter.ts';
+import { DisagreementError, TargetError, UnreliableError } from '../../../adapters/adapter.ts';
 import { counted } from '../../../reports/text.ts';
-import { verdictOf, withoutRealTime } from '../results/verdict.ts';
+import { NOT_CONFIRMED, verdictOf, withoutRealTime } from '../results/verdict.ts';
 import type { ComparisonResult } from '../types.ts';
 import type { Comparison } from './comparison.ts';
 
@@ -49,6 +49,23 @@ export function resultOf(comparison: Comparison, error?: TargetError): Compariso
       ...new Set(lapsed.map(({ kind }) => `the entry '${kind}' accepts nothing: its example goes differently now`)),
     ],
   };
+}
+
+/** The result of a comparison that is given up. It has no verdict if that depends on the work which was left undone. */
+export function resultAtLimit(comparison: Comparison): ComparisonResult {
+  const reason = whyUndecided(comparison);
+  const result = resultOf(comparison, reason === undefined ? undefined : new TargetError('timeout', reason));
+  return { ...result, remarks: [...result.remarks, 'the time ran out in the middle of a scenario'] };
+}
+
+function whyUndecided(comparison: Comparison): string | undefined {
+  const { options, confirmed, changes, isExamining, isReplayingRequired } = comparison;
+  const [worst] = confirmed ?? changes;
+  if (worst !== undefined)
+    return worst.symptoms[0].isConfirmed === false && options.confirm !== false ? NOT_CONFIRMED : undefined;
+  if (isExamining) return 'the time ran out while a difference was examined; give the run more --time';
+  if (!isReplayingRequired) return undefined;
+  return 'the time ran out before the fixtures of the bugs that this change could bring back; give the run more --time';
 }
 
 function whyIdle({ options, sides, findings, unrepeatable, scenarios, replayed }: Comparison): string | undefined {

@@ -71,3 +71,27 @@ test.each([
     expect(mergedResults({ ...result, changes: [] }, result).verdict).toBe(verdict);
   },
 );
+
+test.each([
+  { during: 'a scenario', incidents: () => [], verdict: 'unchanged' },
+  { during: 'an examination', incidents: upon('createTable', nullPointer), verdict: 'unknown' },
+])('the hard limit ends $during that hangs, with the verdict $verdict', async ({ incidents, verdict }) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const adapter = inspectedAdapter(incidents);
+  let hangs = false;
+  const open: typeof adapter.open = (...given) => {
+    if (!hangs) return adapter.open(...given);
+    setImmediate(() => vi.advanceTimersToNextTimer());
+    return new Promise(() => {});
+  };
+  const result = await compareBuilds({
+    ...{ base: inspectedAdapter(() => []), target: { ...adapter, open }, suites: ['replication'], length: 12 },
+    timeLimitMs: 100_000,
+    hardLimitMs: 104_000,
+    onActivity: () => {
+      hangs = true;
+    },
+  });
+  expect([result.verdict, performance.now()]).toEqual([verdict, 104_000]);
+});

@@ -30,7 +30,9 @@ export function comparisonWorkload(comparison: Comparison): Workload<Trial> {
 function* scenarios(comparison: Comparison): Trials {
   const { options, sides } = comparison;
   // A busy machine must not turn a fix that was undone into "no change".
+  comparison.isReplayingRequired = true;
   while (sides.live?.fixtures.hasRequired === true && !comparison.hasFoundEnough) yield* fixture(comparison);
+  comparison.isReplayingRequired = false;
   for (const number of runNumbers({ ...options, runs: options.runs ?? sides.runs }, never)) {
     if (number > (sides.runs ?? number)) return;
     yield* fixturesDue(comparison);

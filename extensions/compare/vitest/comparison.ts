@@ -3,7 +3,7 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import { plain } from '../../../reports/text.ts';
 import { Violation } from '../../../reports/vitest/violation.ts';
 import { readAcceptedChanges } from '../files/accepted.ts';
-import { type ComparisonOptions, type ComparisonResult, isUnchecked } from '../index.ts';
+import { type ComparisonOptions, type ComparisonResult, failsUnchecked } from '../index.ts';
 import { entriesOf } from '../reports/entries.ts';
 import { writeComparison } from '../reports/folder.ts';
 import { entryText } from '../reports/plainText.ts';
@@ -24,7 +24,7 @@ export interface ComparisonSettings extends Omit<ComparisonOptions, 'base' | 'ta
   readonly accept?: string;
   /** The folder for the report; none is written when absent. */
   readonly out?: string;
-  /** Adds a test that fails if none of the changed code of two frontends was tried. */
+  /** Whether an untried change of a frontend fails. When absent, it does so in the code of the kit's five subjects. */
   readonly failUnchecked?: boolean;
   readonly timeoutMs?: number;
 }
@@ -43,11 +43,12 @@ export function comparison(settings: ComparisonSettings): void {
     test('the target keeps every promise that the base keeps', { retry: 0 }, () =>
       expectNone(result, true, settings.out),
     );
-    test('no other behaviour has changed', { retry: 0 }, () => expectNone(result, false, settings.out));
+    test('no other behaviour has changed', { retry: 0 }, () => {
+      expectNone(result, false, settings.out);
+      if (settings.failUnchecked === undefined) expectChecked(result);
+    });
     if (settings.failUnchecked === true)
-      test('the change was checked', { retry: 0 }, () => {
-        if (isUnchecked(result)) throw new Violation(plain(verdictLine(result)));
-      });
+      test('the change was checked', { retry: 0 }, () => expectChecked(result, true));
   });
 }
 
@@ -64,6 +65,10 @@ async function using<T>(source: Source, work: (adapter: Adapter) => Promise<T>):
   if (typeof source !== 'function') return work(source);
   const adapter = await source();
   return work(adapter).finally(() => (adapter.mode === 'async' ? adapter.close() : undefined));
+}
+
+function expectChecked(result: ComparisonResult, failUnchecked?: boolean): void {
+  if (failsUnchecked(result, failUnchecked)) throw new Violation(plain(verdictLine(result)));
 }
 
 function expectNone(result: ComparisonResult, areViolations: boolean, out: string | undefined): void {

@@ -69,6 +69,17 @@ test('the statements, jobs, settings and properties on the way to a method are r
         }
       }
       class Other extends Rollup {}
+      class Publisher {
+        static boolean isSharedDataMode() { return false; }
+        void round(boolean isColocated) {
+          if (isColocated) both();
+          if (!isSharedDataMode()) return;
+          both();
+          bundle();
+        }
+        void both() {}
+        void bundle() {}
+      }
       class Handler extends LeaderDaemon {
         Job job;
         Other heir;
@@ -77,13 +88,21 @@ test('the statements, jobs, settings and properties on the way to a method are r
         boolean other() { return Config.unrelated; }
       }`,
   });
-  const [found] = await surroundingsOf(toy, [{ file: 'com/starrocks/alter/Rollup.java', name: 'Rollup.end' }]);
+  const names = ['Rollup.end', 'Publisher.round', 'Publisher.both', 'Publisher.bundle'];
+  const methods = names.map((name) => ({ file: 'com/starrocks/alter/Jobs.java', name }));
+  const [found, round, both, bundle] = await surroundingsOf(toy, methods);
   expect(found?.guards.filter(({ kind }) => kind !== 'caller')).toEqual([
     { kind: 'property', name: 'write_quorum', distance: 0 },
     { kind: 'job', name: 'Handler', distance: 1 },
     { kind: 'setting', name: 'most_jobs', distance: 1, value: '7' },
     { kind: 'statement', name: 'CancelStmt', distance: 2 },
   ]);
+  expect(found?.needs).toContainEqual({ method: 'Rollup.end', line: 9, text: 'the table property write_quorum' });
+  expect(round?.needs).toEqual([{ method: 'Publisher.round', line: 17, text: 'the table property colocate_with' }]);
+  const [ofRound, ofBoth, ofBundle] = [round, both, bundle].map((each) =>
+    each?.sharedDataLines?.map(({ line }) => line),
+  );
+  expect({ ofRound, ofBoth, ofBundle }).toEqual({ ofRound: [19, 20, 21], ofBoth: [], ofBundle: [23] });
   expect(found?.mentions).toEqual(
     expect.arrayContaining([
       { line: 9, symbol: 'TableProperty.quorum' },

@@ -1,4 +1,5 @@
 import type { Guard, Mention, Method, Surroundings } from '../../../adapters/adapter.ts';
+import type { Need, SharedDataLine } from '../../../adapters/contract/guards.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -7,6 +8,11 @@ const roles: readonly NonNullable<Mention['role']>[] = ['lock', 'state'];
 
 /** The names of a frontend go into statements and reports, so a row with any other character is dropped. */
 const NAME = /^[\w$.<>]{1,200}$/;
+const NEED = /^[\w .]{1,120}$/;
+
+/** The paths of the classes that run only with shared data. The agent reads this as a pattern of Java. */
+export const OF_SHARED_DATA =
+  /\/(lake|staros|storagevolume)\/|\/Lake|ClusterSnapshot|AutomatedSnapshot|StorageVolume|StarMgr|SharedData/;
 
 /** Asks the agent for the surroundings of each method, in their order. */
 export async function surroundingsOf(
@@ -15,7 +21,7 @@ export async function surroundingsOf(
 ): Promise<readonly Surroundings[]> {
   if (methods.length === 0) return [];
   const paths = methods.map(({ file, name }) => file.replace(/[^/]*$/, () => name));
-  return surroundingsIn(await simulation.order('guards', paths.join('\n')));
+  return surroundingsIn(await simulation.order('guards', [OF_SHARED_DATA.source, ...paths].join('\n')));
 }
 
 /** Reads the rows of `Guards.java`. */
@@ -25,7 +31,12 @@ export function surroundingsIn(text: string): readonly Surroundings[] {
     const rows = section.split('\n').map((row) => row.split('\t'));
     const guards = rows.flatMap(guardIn).sort((one, other) => one.distance - other.distance);
     const nearest = [...grouped(guards, ({ kind, name }) => `${kind} ${name}`).values()].map(([first]) => first);
-    return { guards: nearest, mentions: rows.flatMap(mentionIn) };
+    return {
+      guards: nearest,
+      mentions: rows.flatMap(mentionIn),
+      needs: rows.flatMap(needIn),
+      sharedDataLines: rows.flatMap(sharedDataLineIn),
+    };
   });
 }
 
@@ -38,6 +49,14 @@ function guardIn([word, distance, path = '', value]: readonly string[]): readonl
 function mentionIn([word, line, path = '', cell]: readonly string[]): readonly Mention[] {
   const [role, symbol] = [roles.find((each) => each === cell), withoutPackage(path)];
   return word === 'mention' && NAME.test(symbol) ? [{ line: Number(line), symbol, ...(role && { role }) }] : [];
+}
+
+function needIn([word, path = '', line, text = '']: readonly string[]): readonly Need[] {
+  return word === 'need' && NEED.test(text) ? [{ method: withoutPackage(path), line: Number(line), text }] : [];
+}
+
+function sharedDataLineIn([word, line, extent]: readonly string[]): readonly SharedDataLine[] {
+  return word === 'sharedData' ? [{ line: Number(line), isWhole: extent === 'whole' }] : [];
 }
 
 function withoutPackage(path: string): string {

@@ -24,7 +24,6 @@ import type { Topology } from '../../../model/scenario.ts';
 import type { Supervisor } from '../launching/supervisor.ts';
 import { simulationSources } from '../scenarios/sources.ts';
 import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
-import { surroundingsOf } from '../stepping/guards.ts';
 import type { Boot } from '../supervisor/orders.ts';
 import { blockedAfter } from './blockage.ts';
 import { Coverage } from './coverage.ts';
@@ -97,10 +96,7 @@ export async function startStepped(options: SteppingOptions): Promise<Stepped> {
     startMs: performance.now() - beganMs,
     repeated: () => repeats.count,
     code: (files) => coverage.code(pool, files),
-    surroundings: async (methods) => {
-      const instance = await pool.take();
-      return surroundingsOf(instance.jvm.simulation, methods).finally(() => pool.give(instance));
-    },
+    surroundings: (methods) => coverage.surroundings(pool, methods),
     switches: switchesIn(items),
     intervals: longIntervalsIn(items),
     seeds: readSeedCorpus,

@@ -1,4 +1,5 @@
-import type { AsyncSession, Code } from '../../../adapters/adapter.ts';
+import type { AsyncSession, Code, Method, Surroundings } from '../../../adapters/adapter.ts';
+import { surroundingsOf } from '../stepping/guards.ts';
 import { Listing } from '../stepping/listing.ts';
 import { recordTrails } from '../stepping/trails.ts';
 import type { Instance } from './instance.ts';
@@ -9,6 +10,7 @@ export class Coverage {
   #listing: Promise<Listing> | undefined;
   #hasRun = false;
   #code: Code | undefined;
+  readonly #surroundings = new Map<string, readonly Surroundings[]>();
 
   /** The code of the build, with probes in these further source files. */
   async code(pool: Pool<Instance>, files: readonly string[] = []): Promise<Code> {
@@ -21,6 +23,20 @@ export class Coverage {
     } finally {
       pool.give(instance);
     }
+  }
+
+  /** The agent reads the whole build for these, and a comparison asks twice: to choose a cluster, and to aim. */
+  async surroundings(
+    pool: Pool<Instance>,
+    methods: readonly Pick<Method, 'file' | 'name'>[],
+  ): Promise<readonly Surroundings[]> {
+    const key = JSON.stringify(methods);
+    const known = this.#surroundings.get(key);
+    if (known !== undefined) return known;
+    const instance = await pool.take();
+    const found = await surroundingsOf(instance.jvm.simulation, methods).finally(() => pool.give(instance));
+    this.#surroundings.set(key, found);
+    return found;
   }
 
   async #listed(pool: Pool<Instance>): Promise<Code> {

@@ -1,6 +1,7 @@
 package tabletproof;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Which method of the frontend calls which. A method is named {@code package/Class.method}, so overloads count as one. */
 final class CallGraph implements Opcodes {
@@ -22,6 +24,9 @@ final class CallGraph implements Opcodes {
 
     private final Map<String, Node> nodes = new HashMap<>();
     private final Map<String, Set<String>> parents = new HashMap<>();
+    /** Anonymous classes share a name here, as overloads do. */
+    private final Map<String, List<String>> typesByName = new HashMap<>();
+    private final Map<String, List<MethodNode>> parsed = new HashMap<>();
 
     /** What one method refers to. */
     static final class Node {
@@ -36,6 +41,7 @@ final class CallGraph implements Opcodes {
 
     CallGraph() throws IOException {
         for (String type : Listing.types()) {
+            typesByName.computeIfAbsent(Digests.unnumbered(type), name -> new ArrayList<>()).add(type);
             if (type.startsWith(Hooks.OWN) && !Frontend.startsWithAny(type.substring(Hooks.OWN.length()), GENERATED)) {
                 ClassReader file = ClassFiles.reader(Listing.read(type));
                 file.accept(new Reader(type), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
@@ -63,6 +69,19 @@ final class CallGraph implements Opcodes {
 
     Node get(String method) {
         return nodes.getOrDefault(method, NOTHING);
+    }
+
+    /** The instructions of all methods of this name. */
+    List<MethodNode> codeOf(String name) {
+        List<MethodNode> methods = new ArrayList<>();
+        for (String type : typesByName.getOrDefault(name.substring(0, name.indexOf('.')), List.of())) {
+            for (MethodNode method : parsed.computeIfAbsent(type, each -> ClassFiles.parse(each).methods)) {
+                if (name.equals(Digests.unnumbered(type + "." + method.name))) {
+                    methods.add(method);
+                }
+            }
+        }
+        return methods;
     }
 
     /** Also those that call it through a supertype. A task that only a library calls is run for whoever creates it. */

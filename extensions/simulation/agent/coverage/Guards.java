@@ -3,12 +3,14 @@ package tabletproof;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -33,13 +35,19 @@ final class Guards {
 
     private Guards() throws IOException {}
 
-    /** For stepping/guards.ts: a row with the name of each method, and then those of its guards and {@link Mentions}. */
-    static String text(String[] methods) throws IOException, ReflectiveOperationException {
+    /**
+     * For stepping/guards.ts: a row with the name of each method, and then those of its guards, {@link Needs}, {@link Mentions}
+     * and {@link Modes}.
+     * @param order a pattern for the classes that run only with shared data, and then the methods
+     */
+    static String text(String[] order) throws IOException, ReflectiveOperationException {
         Guards guards = new Guards();
-        for (String method : methods) {
+        Modes modes = new Modes(guards.graph, Pattern.compile(order[0]));
+        for (String method : Arrays.copyOfRange(order, 1, order.length)) {
             Listing.appendRow(guards.rows, "method", method);
             guards.addGuardsOf(method);
             Mentions.append(guards.rows, method, guards.graph);
+            modes.append(guards.rows, method);
         }
         return guards.rows.toString();
     }
@@ -64,6 +72,7 @@ final class Guards {
             }
             if (distance <= READING_DISTANCE || isJob(method)) {
                 addReadings(method, distance);
+                Needs.append(rows, method, graph, this::needsBehind);
             }
         }
         for (String callee : graph.get(changed).callees) {
@@ -113,6 +122,24 @@ final class Guards {
         }
     }
 
+    /** The settings and table properties that a field is, or that an accessor reads. */
+    private Set<String> needsBehind(String symbol) {
+        Set<String> fields = new TreeSet<>(Set.of(symbol));
+        if (graph.get(symbol).callees.size() <= ACCESSOR_CALLEES) {
+            fields.addAll(readingsOf(symbol, ACCESSOR_DEPTH));
+        }
+        Set<String> needs = new TreeSet<>();
+        for (String field : fields) {
+            String name = field.substring(field.indexOf('.') + 1);
+            if (field.startsWith(Switches.CONFIG + ".")) {
+                needs.add("the setting " + name);
+            } else if (field.startsWith(TABLE_PROPERTY + ".") && propertyNames.containsKey(name)) {
+                needs.add("the table property " + propertyNames.get(name));
+            }
+        }
+        return needs;
+    }
+
     private Set<String> readingsOf(String method, int depth) {
         // The settings of locks say when to log a slow one, and decide nothing.
         if (Mentions.isOfLock(method)) {
@@ -140,7 +167,7 @@ final class Guards {
         for (MethodNode method : ClassFiles.parse(TABLE_PROPERTY).methods) {
             String key = null;
             for (AbstractInsnNode node : method.instructions) {
-                if (node instanceof LdcInsnNode && ((LdcInsnNode) node).cst.toString().matches("[a-z]+(_[a-z]+)+")) {
+                if (node instanceof LdcInsnNode && ((LdcInsnNode) node).cst.toString().matches("[a-z]+([_.][a-z]+)+")) {
                     key = ((LdcInsnNode) node).cst.toString();
                 } else if (node.getOpcode() == Opcodes.PUTFIELD && key != null) {
                     names.putIfAbsent(((FieldInsnNode) node).name, key);

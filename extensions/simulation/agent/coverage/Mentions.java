@@ -1,6 +1,5 @@
 package tabletproof;
 
-import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
@@ -20,15 +19,9 @@ final class Mentions implements Opcodes {
 
     private Mentions() {}
 
-    static void append(StringBuilder rows, String name, CallGraph graph) throws IOException {
-        for (String type : Listing.types()) {
-            if (name.startsWith(Digests.unnumbered(type) + ".")) {
-                for (MethodNode method : ClassFiles.parse(type).methods) {
-                    if (name.equals(Digests.unnumbered(type + "." + method.name))) {
-                        append(rows, method, graph);
-                    }
-                }
-            }
+    static void append(StringBuilder rows, String name, CallGraph graph) {
+        for (MethodNode method : graph.codeOf(name)) {
+            append(rows, method, graph);
         }
     }
 
@@ -61,7 +54,7 @@ final class Mentions implements Opcodes {
         return symbol.equals("synchronized") || LOCKING.matcher(symbol).matches();
     }
 
-    private static String symbolOf(AbstractInsnNode node) {
+    static String symbolOf(AbstractInsnNode node) {
         if (node instanceof MethodInsnNode) {
             return ((MethodInsnNode) node).owner + "." + ((MethodInsnNode) node).name;
         } else if (node instanceof FieldInsnNode) {
