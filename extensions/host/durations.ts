@@ -407,6 +407,17 @@ export const durations = {
     beyondMs: (lostMs: number) => 1.2 * lostMs + 500,
     /** An aimed fault comes this long before the expected save, which the kit knows only to a few writes. */
     beforeSaveMs: 120,
+    /** A fault that tries a budget comes this long after the budget has run out. */
+    pastBudgetMs: 20,
+    /** For how long a store runs before a fault that shows whether it saves more seldom as it gets older. */
+    ages: {
+      /** Where that only decides a cell of the table. */
+      youngMs: (settleMs: number) => settleMs / 4,
+      /** Where it decides whether a budget is kept. Many stores have chores that begin after a minute. */
+      oldMs: (settleMs: number) => Math.min(8 * settleMs, 90_000),
+    },
+    /** A fault on a leader that the others have not replaced within `settleMs` lasts this much longer. */
+    lateElectionMs: (settleMs: number) => 2 * settleMs,
     /** Where the kit cannot see a node rejoin, it gives the node about as long as the store takes to notice its absence. */
     rejoinMs: (settleMs: number, answerMs: number) => Math.min(settleMs, Math.max(settleMs / 4, answerMs)),
     /** A measurement waits this long for a node that is slow to return. The deadline for that node is the verdict's. */

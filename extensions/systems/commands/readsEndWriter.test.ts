@@ -15,6 +15,10 @@ function library(saveEveryMs: number): Store {
     saved = [...ids];
     return saved;
   }
+  /** Makes up for the save that a timer would have made since the last call. */
+  function runTimer(): void {
+    if (isUp && performance.now() - savedMs > saveEveryMs) save();
+  }
   return {
     nodes: ['store'],
     settleMs: 15_000,
@@ -23,12 +27,13 @@ function library(saveEveryMs: number): Store {
     async write(id) {
       await pause(20);
       if (!isUp) return 'failed';
+      runTimer();
       ids.push(id);
-      if (performance.now() - savedMs > saveEveryMs) save();
       return 'ok';
     },
     read: () => pause(500).then(() => (isUp ? save() : Promise.reject(new Error('down')))),
     async stop() {
+      runTimer();
       isUp = false;
     },
     async start() {

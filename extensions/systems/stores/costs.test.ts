@@ -44,7 +44,7 @@ describe('the table', () => {
       scenarios: ['the leader crashes under load'],
       runs: 0,
     });
-    expect(row(result, 'the leader crashed')?.[1]).toMatch(/^up to 5(.[12])? s$/);
+    expect(row(result, 'the leader crashed')?.[1]).toMatch(/^about 5(.[12])? s$/);
   });
 
   test('blames no operator for a failover that the end of the run has cut short', async () => {
@@ -168,7 +168,7 @@ describe('a row', () => {
       };
     };
     const result = await check(open, { scenarios: ['each node crashes'] });
-    expect(row(result, 'one node crashed')?.[1]).toMatch(/^up to 6(\.\d)? s$/);
+    expect(row(result, 'one node crashed')?.[1]).toMatch(/^about 6(\.\d)? s$/);
   });
 
   test('gives only a lower bound if the end of a fault has moved a leader that the kit cannot see', async () => {
@@ -240,12 +240,14 @@ describe('the scenarios of the table', () => {
     expect(new Set(result.summaries?.flatMap(({ purpose, file }) => (purpose === 'search' ? file : []))).size).toBe(2);
   });
 
-  test('keep a leader cut off until a slow election has replaced it', long, async () => {
+  test('keep a leader cut off until a slow election has replaced it, also one beyond settleMs', long, async () => {
     const lostWith = async (settleMs: number) => {
       const open = () => ({ ...asynchronousStore({ ...withVoters, failoverMs: 30_000 }), settleMs });
       return row(await check(open, { scenarios: ['in the minority'], shrinkExecutions: 0 }), 'the leader got cut')?.[0];
     };
-    expect([await lostWith(50_000), await lostWith(15_000)]).toEqual([expect.stringMatching(/^\d+, the last/), 'none']);
+    expect([await lostWith(50_000), await lostWith(15_000)]).toEqual(
+      Array(2).fill(expect.stringMatching(/^\d+, the last/)),
+    );
   });
 });
 

@@ -4,17 +4,29 @@
  */
 
 import { durations } from '../../../host/durations.ts';
-import type { Run } from '../../history/run.ts';
+import { type Run, seconds } from '../../history/run.ts';
 import { asSharded } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { StoreStep } from '../goals/step.ts';
 import { NEXT_ROUND } from '../state/losses.ts';
+import { toleratedOutages } from '../state/quorum.ts';
 import { Reaction } from '../state/reaction.ts';
 import { Rounds } from '../state/rounds.ts';
+import { LOAD_AFTER_FAULT } from '../state/stalls.ts';
+import type { NextRound } from '../state/worstLoss.ts';
 import type { Cluster } from './cluster.ts';
 
 /** These steps prepare a scenario or count on its first round, and are not repeated. */
 const onlyOnce = new Set(['startWriters', 'writeOldKeys', 'outlast', 'countCopies']);
+
+type Apply = (step: StoreStep) => Promise<void>;
+
+/** How a round differs from the first, for the timeline. */
+function wordsFor({ purpose: { shows, pauseMs }, loadMs }: NextRound): string {
+  if (shows === 'age') return ` after the store has run for ${seconds(loadMs)}`;
+  if (pauseMs === undefined) return '';
+  return shows === 'silence' ? ` after ${seconds(pauseMs)} without a write` : ' under a slow load';
+}
 
 /** The measurements on one open store. */
 export class Measuring {
@@ -49,14 +61,15 @@ export class Measuring {
   }
 
   /**
-   * Holds a measured fault back until a write has just been acknowledged. A store that saves now and then cannot have saved
-   * that write yet, so no round comes off without a loss by mere luck.
+   * Holds a measured fault back until two writes have just been acknowledged. The first may have set off a save that was
+   * due, but a store that saves now and then has hardly saved the second yet.
    */
   async awaitFreshWrite(): Promise<void> {
     const { run, cluster } = this;
     const isFirstFault = cluster.isLoaded && cluster.nodes.outages.isFaultless;
-    if (isFirstFault && !this.#isAimed && this.#rounds.includes(run.step))
-      await cluster.load.nextAcknowledgement(cluster.liveness.patienceMs);
+    if (!isFirstFault || this.#isAimed || !this.#rounds.includes(run.step)) return;
+    await cluster.load.nextAcknowledgement(cluster.liveness.patienceMs);
+    await cluster.load.nextAcknowledgement(cluster.liveness.patienceMs);
   }
 
   /** Lets the faults in force last under load until the store has answered them, or has had its time for that. */
@@ -72,6 +85,8 @@ export class Measuring {
     };
     await cluster.load.paced(async () => {
       await run.until(isOver, Math.max(reaction.leftMs, this.#faultMs));
+      const isElected = async (): Promise<boolean> => (await isOver()) && (reaction.isAnswered || run.isFailing);
+      if (this.#isElectionOverdue) await run.until(isElected, durations.table.lateElectionMs(run.settleMs));
       if (reaction.isAnswered) await run.sleep(durations.table.afterAnswerMs(run.settleMs));
     });
     if (reaction.isAnswered) this.#answerMs = Math.max(this.#answerMs, reaction.lastedMs);
@@ -83,28 +98,77 @@ export class Measuring {
    * Ends the faults, counts what they have lost, and repeats them. It leaves the check of the last round to the healing.
    * @param steps those of the scenario before this step.
    */
-  async findWorstLoss(steps: readonly StoreStep[], apply: (step: StoreStep) => Promise<void>): Promise<void> {
+  async findWorstLoss(steps: readonly StoreStep[], apply: Apply): Promise<void> {
     const { run, cluster } = this;
     const rounds = this.#rounds;
     const repeated = steps.filter((step) => !onlyOnce.has(step.do));
     while (cluster.nodes.outages.disturbed.size > 0) {
       await cluster.recover('and count');
       const isDecided = !run.isMeasuring && (run.isFailing || rounds.hasLost);
-      if (isDecided || rounds.nextFrom(run.atMs) === undefined || !(await this.#comesToRest())) break;
+      const next = isDecided ? undefined : rounds.nextFrom(run.atMs);
+      if (next === undefined || !(await this.#comesToRest())) break;
       await this.#awaitRejoin();
-      run.observe(NEXT_ROUND, true, 'the fault is repeated');
+      run.observe(NEXT_ROUND, next.purpose, `the fault is repeated${wordsFor(next)}`);
       await cluster.roles.assign();
-      await cluster.startLoad();
-      const { loadMs = 0, faultMs = 0, isAimed = false } = rounds.nextFrom(run.atMs) ?? {};
-      this.#faultMs = faultMs;
-      this.#isAimed = isAimed;
-      await cluster.letTimePass(loadMs);
-      for (const step of repeated) await apply(step);
+      if (next.purpose.pauseMs === undefined) await this.#repeatUnderLoad(repeated, apply);
+      else await this.#repeatSlowly(repeated, apply);
     }
     this.#faultMs = 0;
     this.#isAimed = false;
     if (rounds.includes(run.step + 1) && !rounds.hasLost && !run.isFailing) await this.#awaitRejoin();
     this.#mustRejoin = false;
+  }
+
+  /**
+   * Whether a leader that the others could replace is still in office. Its timer may be longer than `settleMs`, and the
+   * row would then say that nothing is lost. A user who sets `outageMs` has chosen the length of faults.
+   */
+  get #isElectionOverdue(): boolean {
+    const { awaitsElection, isAnswered, isHopeless } = this.#reaction;
+    const { driver, outages } = this.cluster.nodes;
+    const canElect = outages.disturbed.size <= toleratedOutages(driver) && !isHopeless;
+    const hasFullDisk = outages.nodes('unreliable').length > 0;
+    return awaitsElection && canElect && !hasFullDisk && !isAnswered && driver.outageMs === undefined;
+  }
+
+  /** The timing of the next round, from now on. */
+  #plan(): Partial<NextRound> {
+    const next = this.#rounds.nextFrom(this.run.atMs);
+    this.#faultMs = next?.faultMs ?? 0;
+    this.#isAimed = next?.isAimed ?? false;
+    return next ?? {};
+  }
+
+  async #repeatUnderLoad(steps: readonly StoreStep[], apply: Apply): Promise<void> {
+    await this.cluster.startLoad();
+    await this.cluster.letTimePass(this.#plan().loadMs ?? 0);
+    for (const step of steps) await apply(step);
+  }
+
+  /** Only single writes come before the fault, and no read, since any call may make a store save. */
+  async #repeatSlowly(steps: readonly StoreStep[], apply: Apply): Promise<void> {
+    const { run, cluster } = this;
+    const { client, liveness, load, nodes } = cluster;
+    const { purpose, loadMs = 0, writes } = this.#plan();
+    const pauseMs = purpose?.pauseMs ?? 0;
+    const endMs = performance.now() + loadMs;
+    if (writes === undefined) {
+      while (performance.now() < endMs) {
+        const nextMs = Math.min(performance.now() + pauseMs, endMs);
+        await client.write(Math.min(liveness.answerMs, endMs - performance.now()));
+        await run.sleep(nextMs - performance.now());
+      }
+    } else {
+      await run.sleep(loadMs);
+      for (let made = 0; made < writes; made += 1) await client.write(liveness.answerMs);
+      await run.sleep(pauseMs);
+    }
+    for (const step of steps.slice(steps.findIndex((each) => 'nodes' in each))) {
+      await apply(step);
+      if (load.isRunning) continue;
+      run.observe(LOAD_AFTER_FAULT, true);
+      load.start(liveness.answerMs, nodes.driver.readsEndWriter !== true);
+    }
   }
 
   /** A fault that came before the last node has rejoined would be charged with the cost of both. */

@@ -51,7 +51,7 @@ describe('a switchover', () => {
     expect([result.verdict, ...complaints(result)]).toEqual(['conforms']);
     expect(row(result, 'the procedure work ran')?.slice(0, 2)).toEqual([
       'none',
-      expect.stringMatching(/^up to 2(.\d)? s/),
+      expect.stringMatching(/^about 2(.\d)? s/),
     ]);
   });
 
@@ -193,12 +193,12 @@ describe('the move of a shard', () => {
   test('has its stall measured, although the other shard goes on', async () => {
     const result = await onShards(move);
     expect(result.verdict).toBe('conforms');
-    expect(row(result, 'the procedure work ran')?.[1]).toMatch(/^up to (2\.9|3|3\.[12]) s$/);
+    expect(row(result, 'the procedure work ran')?.[1]).toMatch(/^about (2\.9|3|3\.[12]) s$/);
   });
 
   test.each([
-    ['for longer than the kit waits for a write', 9000, /^up to (8\.[7-9]|9|9\.[12]) s$/],
-    ['for a moment', 200, /^up to [1-4]\d\d ms$/],
+    ['for longer than the kit waits for a write', 9000, /^about (8\.[7-9]|9|9\.[12]) s$/],
+    ['for a moment', 200, /^about [1-4]\d\d ms$/],
   ])('has its stall measured if it holds its writes %s', long, async (_, ms, stall) => {
     const result = await onShards((shards) => {
       async function run(signal: AbortSignal): Promise<string> {

@@ -1,14 +1,29 @@
 /** Follows the rounds in which the step `findWorstLoss` repeats a fault, and what each of them has lost. */
 
 import { sumOf } from '../../../../model/util/lists.ts';
+import { either, exactly, number, oneOf, open, optional } from '../../../../model/util/schema.ts';
 import { durations } from '../../../host/durations.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { ScenarioBegins, Waited } from '../../history/events.ts';
+import { observation } from '../../history/observation.ts';
+import { allowanceFor, type Budget } from '../driver/budget.ts';
 import { Data } from './data.ts';
 import { isOpenEnded, isWithinBudget, type Loss, Losses, NEXT_ROUND } from './losses.ts';
+import type { Purpose, Round } from './saveInterval.ts';
 import { type Stall, Stalls } from './stalls.ts';
 import { Survivors } from './survivors.ts';
-import { boundOf, isBounded, type LossBound, type NextRound, nextRound, type Round } from './worstLoss.ts';
+import { type Assessment, assess, isBounded, type LossBound, type NextRound } from './worstLoss.ts';
+
+const USUAL: Purpose = { shows: 'interval' };
+
+/** The event with which a further round begins. In older histories it has no purpose, and says only `true`. */
+const nextRound = observation(
+  NEXT_ROUND,
+  either(
+    exactly(true),
+    open<Purpose>({ shows: oneOf(['interval', 'budget', 'silence', 'age']), pauseMs: optional(number) }),
+  ),
+);
 
 /** The rounds of the latest step `findWorstLoss`. */
 export class Rounds implements View {
@@ -19,6 +34,8 @@ export class Rounds implements View {
   /** Whether a round has lost more than the budget allows. */
   hasLost = false;
   #rounds: Round[] = [];
+  /** That of the round under way. */
+  #purpose = USUAL;
   /** Whether the losses of the round under way have been counted. */
   #isCounted = false;
   /** Whether the load of a further round runs, whose fault is still to come. */
@@ -32,12 +49,17 @@ export class Rounds implements View {
   #loadedMs: number | undefined;
   #servedMs: number | undefined;
   #longestStall: Stall | undefined;
+  readonly #budget: Budget;
+  readonly #settleMs: number;
   readonly #data: Data;
   readonly #losses: Losses;
   readonly #stalls: Stalls;
   readonly #survivors: Survivors;
 
   constructor(context: CheckContext) {
+    const { budget, settleMs } = context.header.driver;
+    this.#budget = budget ? { ...budget } : {};
+    this.#settleMs = Number(settleMs);
     this.#data = context.view(Data);
     this.#losses = context.view(Losses);
     this.#stalls = context.view(Stalls);
@@ -52,7 +74,7 @@ export class Rounds implements View {
     else if (event.type === 'scenario') this.#plan(event.steps);
     else if (event.type === 'step' && this.#steps.includes(event.step)) this.#begin();
     else if (event.type === 'step') this.isUnderWay &&= this.#isUnchecked;
-    else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#isNextBegun = true;
+    else if (event.type === 'observed' && event.what === NEXT_ROUND) this.#prepare(nextRound.in(event));
     else if (event.type === 'fault' && this.#isNextBegun) this.#beginRound();
     else if (event.type === 'observed' && event.what === 'load' && event.value === true) this.#load();
     else if (event.type === 'waited' && event.for === 'losses' && this.isUnderWay) this.#count(event);
@@ -71,22 +93,28 @@ export class Rounds implements View {
 
   /** What the rounds so far show of the worst loss. A round whose losses could not be counted leaves that open. */
   get bound(): LossBound {
-    return this.#isCounted ? boundOf(this.#rounds) : 'at least';
+    return this.#assessAt(this.#nowMs).bound;
   }
 
   /** Whether they show an upper bound that a budget can be judged by. */
   get isBounded(): boolean {
-    return this.#isCounted && isBounded(this.#rounds);
+    return isBounded(this.#rounds, this.bound);
   }
 
   /** The timing of a further round, if one would tell more. Its load counts from a time of the history. */
   nextFrom(atMs: number): NextRound | undefined {
-    return this.#isCounted ? nextRound(this.#rounds, this.#servedMs ?? atMs, atMs) : undefined;
+    return this.#assessAt(atMs).next;
+  }
+
+  #assessAt(nowMs: number): Assessment {
+    if (!this.#isCounted) return { bound: 'at least' };
+    return assess(this.#rounds, { servedMs: this.#servedMs ?? nowMs, nowMs, settleMs: this.#settleMs });
   }
 
   #plan(steps: ScenarioBegins['steps']): void {
     this.#steps = steps.flatMap((step, nth) => (step.do === 'findWorstLoss' ? nth : []));
     this.isUnderWay = false;
+    this.#purpose = USUAL;
   }
 
   #begin(): void {
@@ -97,18 +125,27 @@ export class Rounds implements View {
     this.hasLost = false;
   }
 
+  #prepare(purpose: Purpose | true | undefined): void {
+    this.#isNextBegun = true;
+    this.#purpose = typeof purpose === 'object' ? purpose : USUAL;
+    this.#loadedMs = undefined;
+  }
+
   #beginRound(): void {
     this.#isCounted = false;
     this.#isNextBegun = false;
   }
 
+  /** In a slow round the load starts only after the fault, and the writes that count come before it. */
   #load(): void {
-    this.#loadedMs = undefined;
+    if (this.#purpose.pauseMs === undefined) this.#loadedMs = undefined;
     this.#longestStall = undefined;
   }
 
   #count({ since }: Waited): void {
     const { strikes, counted, countedBefore, losesMachine } = this.#losses;
+    const purpose = this.#purpose;
+    this.#purpose = USUAL;
     if (this.#isNextBegun) this.#beginRound();
     const fresh = counted.flatMap(({ writes }) =>
       writes.filter((each) => each.answer === 'ok' && !countedBefore.has(each)),
@@ -123,7 +160,9 @@ export class Rounds implements View {
     const times = losses.flatMap(({ writes }) => [writes[0], writes.at(-1)].flatMap((each) => each?.dueMs ?? []));
     const stall = this.#longestStall;
     const hasStalled = stall !== undefined && stall.to.atMs - stall.from.atMs > durations.table.precisionMs(0);
+    const hasFailedOver = hasStalled && stall.to.atMs < strike.endedMs;
     this.#rounds.push({
+      purpose,
       servedMs: this.#servedMs,
       loadMs: strike.atMs - (this.#loadedMs ?? 0),
       struckMs: strike.atMs,
@@ -137,6 +176,8 @@ export class Rounds implements View {
       isOpenEnded: losses.some(isOpenEnded),
       tookMs: this.#nowMs - strike.atMs,
       lostMs: strike.lostMs,
+      failoverMs: hasFailedOver ? stall.to.atMs - stall.from.atMs : 0,
+      stalledMs: allowanceFor(this.#budget, strike.fault).stalledMs,
     });
     this.#isCounted = true;
     this.#servedMs = hasStalled ? stall.to.atMs : Math.min(strike.endedMs, this.#nowMs);

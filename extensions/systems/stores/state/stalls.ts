@@ -16,6 +16,9 @@ const IN_A_ROW_PER_NODE = 20;
 /** So many between two refusals already make it doubtful that one shard has stalled all that time. */
 const DOUBTFUL_PER_NODE = 8;
 
+/** Observed just before a load that begins under a fault. The store has served until that fault, but was hardly asked. */
+export const LOAD_AFTER_FAULT = 'load after the fault';
+
 /** An event by its place and its time. */
 export interface Moment {
   readonly line: number;
@@ -58,6 +61,7 @@ export class Stalls implements View {
   /** When the writes since then were sent. */
   #sentMs: number[] = [];
   #partial: PartialStall | undefined;
+  #isAfterFault = false;
   /** How long a healthy write takes. It follows quick answers at once, and slow ones only gradually. */
   #latencyMs = Number.POSITIVE_INFINITY;
   #now: Moment = { line: 0, atMs: 0 };
@@ -80,6 +84,7 @@ export class Stalls implements View {
     if (sent) this.#send(sent);
     else if (written) this.#answer(written);
     else if (event.type === 'observed' && event.what === 'load') this.#restart(event.value === true ? line : undefined);
+    else if (event.type === 'observed' && event.what === LOAD_AFTER_FAULT) this.#isAfterFault = true;
     else if (event.type === 'ended') this.#restart(this.#loadLine);
   };
 
@@ -109,7 +114,8 @@ export class Stalls implements View {
   #restart(loadLine: number | undefined): void {
     this.ended = this.current;
     this.#loadLine = loadLine;
-    this.#since = undefined;
+    this.#since = this.#isAfterFault ? this.#now : undefined;
+    this.#isAfterFault = false;
     this.#sentMs = [];
     this.#partial = undefined;
   }

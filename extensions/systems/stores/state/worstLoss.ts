@@ -1,63 +1,69 @@
 /**
- * Decides from the rounds of one fault whether its worst loss is known, and how the next round is timed. It is pure.
+ * Decides from the rounds of one fault whether its worst loss is known, and what the next round must show. It is pure.
  *
- * A store that saves or ships its writes now and then loses those since the last time. One fault shows only how long ago
- * that happened to be. So the load before the fault first grows until a round loses less than all of it. The oldest lost
- * write of such a round tells when the store last saved. Further rounds then aim at the instant before a save: in turn
- * for a timer that starts anew with the server, and for one that runs on. The worst loss is known once both have been
- * tried and the same aim has shown it twice.
+ * Rounds under the kit's own load find the `interval` between two saves. That holds for the user only if a timer causes
+ * it, and always the same timer. So three further sorts of round try to refute it:
+ *
+ * - `budget`: where the interval is too close to the budget to tell, faults come just after the budget has run out.
+ * - `silence`: a few writes are followed by none for longer than the interval. That is the slowest of all loads. A store
+ *   that loses them saves by the number of writes, or only when the next one comes. The silence then grows. If that ends
+ *   the loss, the store has a slower timer too, whose interval is found under a slow load.
+ * - `age`: the store first runs for far longer than it has between two rounds.
  */
 
-import { countOf } from '../../../../model/util/lists.ts';
 import { durations } from '../../../host/durations.ts';
+import {
+  aimedTiming,
+  GROWTH,
+  greatest,
+  HEADROOM,
+  type IntervalBound,
+  intervalBound,
+  nextTiming,
+  type Purpose,
+  type Round,
+  type Timing,
+} from './saveInterval.ts';
 
-/** By this factor the load or the fault grows from round to round. */
-const GROWTH = 4;
-/** A loss of this share of the load may reach back as far as the load does. */
-const MOST_OF_THE_LOAD = 0.8;
-/** An aimed round writes for this many times the worst loss so far, so that a worse one would show. */
-const HEADROOM = 1.25;
+/** Two for each kind of timer. */
+const ROUNDS_AT_THE_BUDGET = 4;
 /**
- * A store whose saves follow neither timer gets so many aimed rounds. They then fall anywhere in its period, and
- * only once in 256 times all into its first half.
+ * The rests before the writes of successive silences, in intervals. They differ, so that a slower timer cannot fire in
+ * each silence by keeping step with the rounds.
  */
-const MOST_AIMED = 8;
-/** Two rounds show when the store saves, and one more aims at each kind of timer. */
-const ROUNDS_WITH_BOTH_AIMS = 4;
+const RESTS = [1, 2, 1.5, 2.5];
+/** A store that saves every so many writes has done so at the last write before two silences once in 256 times. */
+const MANY_WRITES = 16;
+/** A loss that grows with age is followed for so many rounds, to see whether it exceeds the budget. */
+const MOST_AGED = 4;
+/** Of failovers that vary, so many all fall into the quicker half once in 256 times. */
+const FAILOVERS = { toCompare: 3, atMost: 8 };
+/** Stores commonly draw a timeout from one length up to twice or three times that. */
+const SPREAD_OF_TIMEOUTS = 3;
 
-/** One try of a fault. All times are those of the history. */
-export interface Round {
-  /** When the store began to serve after the round before; undefined in the first. */
-  readonly servedMs: number | undefined;
-  /** For how long the load had run when the fault came. */
-  readonly loadMs: number;
-  /** When the kit asked for the fault, how long it may have taken to strike, and for how long it lasted. */
-  readonly struckMs: number;
-  readonly delayMs: number;
-  readonly faultMs: number;
-  /** From the oldest lost write to the fault; 0 if nothing from before the fault is lost. */
-  readonly beforeMs: number;
-  /** From the oldest lost write to the fault, or to the newest if that is later. */
-  readonly spanMs: number;
-  /** How many writes it has lost. */
-  readonly writes: number;
-  /** Whether one of them was acknowledged before the fault. */
-  readonly losesOlder: boolean;
-  /** Whether writes have stalled, which they do not if the fault hits a node that no longer leads. */
-  readonly hasStalled: boolean;
-  /** Whether writes were being lost until the kit ended the fault. */
-  readonly isOpenEnded: boolean;
-  /** From the fault until its losses were counted. */
-  readonly tookMs: number;
-  /** What the budget lets it lose. */
-  readonly lostMs: number;
+/** Beside what one steady load shows, a loss may take writes of `any age`, or be one that `grows with age`. */
+export type LossBound = IntervalBound | 'any age' | 'grows with age';
+
+/** A further round. */
+export interface NextRound extends Timing {
+  readonly purpose: Purpose;
+  /** How many writes come between the rest, which lasts for `loadMs`, and a silence. */
+  readonly writes?: number;
 }
 
-/**
- * What rounds have shown of the worst loss: it is `known`, it is `below double` of what was seen, it `grows` with the
- * load, or it is only `at least` what was seen.
- */
-export type LossBound = 'known' | 'below double' | 'grows' | 'at least';
+/** The times by which a further round is planned. */
+export interface Clock {
+  /** When the store began to serve after the last round. */
+  readonly servedMs: number;
+  readonly nowMs: number;
+  readonly settleMs: number;
+}
+
+/** What the rounds so far show, and the next one if that would tell more. */
+export interface Assessment {
+  readonly bound: LossBound;
+  readonly next?: NextRound | undefined;
+}
 
 /** The most that a fault can lose, given what one has lost; undefined if there is only a lower bound. */
 export function ceilingMs(spanMs: number, bound: LossBound): number | undefined {
@@ -65,114 +71,116 @@ export function ceilingMs(spanMs: number, bound: LossBound): number | undefined 
   return bound === 'below double' ? 2 * spanMs + durations.table.precisionMs(0) : undefined;
 }
 
-/** The timing of a further round. */
-export interface NextRound {
-  /** For how long the load runs before the fault. */
-  readonly loadMs: number;
-  /** For how long the fault lasts at least. */
-  readonly faultMs: number;
-  /** Whether the end of the load is the instant before an expected save. */
-  readonly isAimed?: boolean;
-}
-
-const greatest = (rounds: readonly Round[], key: 'beforeMs' | 'loadMs' | 'spanMs'): number =>
-  Math.max(0, ...rounds.map((round) => round[key]));
-
-const takesAll = ({ beforeMs, loadMs }: Round): boolean => beforeMs > 0 && beforeMs >= MOST_OF_THE_LOAD * loadMs;
-
-const savedMs = ({ struckMs, beforeMs }: Round): number => struckMs - beforeMs;
-
-function isGrowing(rounds: readonly Round[]): boolean {
-  const longestMs = greatest(rounds, 'loadMs');
-  return rounds.some((round) => round.loadMs === longestMs && takesAll(round));
-}
-
-/** How many rounds have followed the last one whose load was still too short, and the one after that. */
-function aimedIn(rounds: readonly Round[]): number {
-  return rounds.length - 2 - rounds.findLastIndex((_, nth) => isGrowing(rounds.slice(0, nth + 1)));
-}
-
-/** A round that has lost little may have come just after a save. So may one that has lost nothing, which is repeated only if that is quick. */
-function isSettledByFew(rounds: readonly Round[], last: Round): boolean {
-  const hasHit = ({ writes, hasStalled }: Round): boolean => writes > 0 || hasStalled;
-  if (greatest(rounds, 'beforeMs') > durations.table.lagMs) return countOf(rounds, hasHit) >= ROUNDS_WITH_BOTH_AIMS;
-  // Where roles are unknown, a further round may miss the node that now leads, and then confirms nothing.
-  if (rounds.length > 1) return !rounds.some(({ losesOlder }) => losesOlder) || countOf(rounds, hasHit) > 1;
-  const isInDoubt = last.losesOlder || last.spanMs <= durations.table.precisionMs(0) || last.lostMs > 0;
-  if (last.writes > 0 && isInDoubt) return false;
-  return last.tookMs > durations.table.quickRoundMs;
-}
-
-/**
- * Whether the aims at one kind of timer have twice lost the most, and those at the other kind had a fair try. An aim that
- * has lost next to nothing may have come just too late.
- */
-function isConfirmed(aims: readonly Round[], others: readonly Round[], worstMs: number): boolean {
-  const { alikeMs, beforeSaveMs } = durations.table;
-  const hits = aims.filter(({ beforeMs }) => beforeMs >= worstMs - alikeMs(worstMs));
-  return hits.length > 1 && (others.length > 1 || others.some(({ beforeMs }) => beforeMs > beforeSaveMs));
-}
-
-/** What these rounds show. */
-export function boundOf(rounds: readonly Round[]): LossBound {
-  const last = rounds.at(-1);
-  if (last === undefined || last.isOpenEnded) return 'at least';
-  if (isGrowing(rounds)) return rounds.length > 1 ? 'grows' : 'at least';
-  const worstMs = greatest(rounds, 'beforeMs');
-  if (worstMs <= durations.table.precisionMs(0)) return isSettledByFew(rounds, last) ? 'known' : 'at least';
-  const aimed = rounds.slice(rounds.length - aimedIn(rounds));
-  const even = aimed.filter((_, nth) => nth % 2 === 0);
-  const odd = aimed.filter((_, nth) => nth % 2 === 1);
-  if (isConfirmed(even, odd, worstMs) || isConfirmed(odd, even, worstMs)) return 'known';
-  const earlierMs = greatest(rounds.slice(0, -MOST_AIMED / 2), 'beforeMs');
-  const keepsRising = rounds.slice(-MOST_AIMED / 2).every(({ beforeMs }) => beforeMs > earlierMs);
-  return aimed.length < MOST_AIMED || keepsRising ? 'at least' : 'below double';
-}
-
-/** Whether these rounds show that the fault stays within its budget. A figure counts as it stands. */
-export function isBounded(rounds: readonly Round[]): boolean {
-  const bound = boundOf(rounds);
+/** Whether rounds with this bound show that the fault stays within its budget. A known loss was tried at the budget. */
+export function isBounded(rounds: readonly Round[], bound: LossBound): boolean {
   const atMostMs = ceilingMs(greatest(rounds, 'spanMs'), bound) ?? Number.POSITIVE_INFINITY;
-  return bound === 'known' || atMostMs <= (rounds.at(-1)?.lostMs ?? 0);
+  return bound === 'known' || atMostMs <= budgetOf(rounds);
 }
 
-/** The two kinds of timer take turns. Gives a time at which the store has saved or will, and after how long it does so again. */
-function timerToTry(rounds: readonly Round[], servedMs: number): { atMs: number; everyMs: number } | undefined {
-  const telling = rounds.filter((round) => !takesAll(round));
-  const last = telling.at(-1);
-  const former = telling.at(-2);
-  if (last === undefined) return undefined;
-  if (aimedIn(rounds) % 2 === 1 && former !== undefined)
-    return { atMs: savedMs(last), everyMs: savedMs(last) - savedMs(former) };
-  return last.servedMs === undefined ? undefined : { atMs: servedMs, everyMs: savedMs(last) - last.servedMs };
+const budgetOf = (rounds: readonly Round[]): number => rounds.at(-1)?.lostMs ?? 0;
+
+/** Whether a budget holds so far, so that the verdict depends on further rounds. */
+const isAtStake = (rounds: readonly Round[]): boolean =>
+  budgetOf(rounds) > 0 && greatest(rounds, 'spanMs') <= budgetOf(rounds);
+
+const showing = (rounds: readonly Round[], shows: Purpose['shows']): readonly Round[] =>
+  rounds.filter(({ purpose }) => purpose.shows === shows);
+
+const undecided = (next: NextRound): Assessment => ({ bound: 'at least', next });
+
+/** The rounds since the search for an interval last began. */
+function latestSearch(rounds: readonly Round[]): readonly Round[] {
+  const isOfSearch = (round: Round | undefined): boolean => round?.purpose.shows === 'interval';
+  return rounds.slice(rounds.findLastIndex((round, nth) => isOfSearch(round) && !isOfSearch(rounds[nth - 1])));
 }
 
-/**
- * The next round, or undefined if a further one would tell nothing.
- * @param servedMs when the store began to serve after the last round.
- */
-export function nextRound(rounds: readonly Round[], servedMs: number, nowMs: number): NextRound | undefined {
-  const last = rounds.at(-1);
-  if (last === undefined || boundOf(rounds) === 'known') return undefined;
-  const { lostMs, faultMs } = last;
-  const beyondBudgetMs = durations.table.beyondMs(lostMs);
-  if (last.isOpenEnded) {
-    const isUndecided = greatest(rounds, 'spanMs') <= lostMs && faultMs < beyondBudgetMs;
-    return isUndecided ? { loadMs: 0, faultMs: Math.min(GROWTH * faultMs, beyondBudgetMs) } : undefined;
+/** A budget for stalls is in doubt while a further failover may exceed it. Each meets another point of a lease. */
+function furtherFailover(rounds: readonly Round[]): NextRound | undefined {
+  const { stalledMs, failoverMs = 0 } = rounds.at(-1) ?? {};
+  if (stalledMs === undefined || failoverMs === 0 || rounds.length >= FAILOVERS.atMost) return undefined;
+  const times = rounds.map((round) => round.failoverMs).filter((ms) => ms > 0);
+  const longestMs = Math.max(...times);
+  const fearedMs =
+    times.length < FAILOVERS.toCompare ? SPREAD_OF_TIMEOUTS * longestMs : 2 * longestMs - Math.min(...times);
+  if (longestMs > stalledMs || fearedMs <= stalledMs) return undefined;
+  return { purpose: { shows: 'interval' }, loadMs: (rounds.length * longestMs) / FAILOVERS.atMost, faultMs: 0 };
+}
+
+/** Such a fault either loses more than the budget allows, or finds that the store has just saved. */
+function atTheBudget(search: readonly Round[], { servedMs, nowMs }: Clock): Assessment | undefined {
+  const found = showing(search, 'interval');
+  const tried = showing(search, 'budget');
+  const { precisionMs, pastBudgetMs } = durations.table;
+  const spanMs = greatest(found, 'spanMs');
+  const leftMs = budgetOf(search) - spanMs;
+  const isClose = leftMs < precisionMs(spanMs) && greatest(found, 'beforeMs') > precisionMs(0);
+  if (!isAtStake(search) || !isClose || tried.length >= ROUNDS_AT_THE_BUDGET) return undefined;
+  const timing = aimedTiming([...found, ...tried], servedMs, nowMs, leftMs + pastBudgetMs * (1 + tried.length));
+  return undecided({ ...timing, purpose: { ...found.at(-1)?.purpose, shows: 'budget' } });
+}
+
+/** @param intervalMs the most that the rounds under load let a fault lose. */
+function inSilence(rounds: readonly Round[], intervalMs: number): Assessment | undefined {
+  const { longestLoadMs, beyondMs, pastBudgetMs } = durations.table;
+  const silences = showing(latestSearch(rounds), 'silence');
+  const lastLoss = silences.findLastIndex(({ losesOlder }) => losesOlder);
+  const losingMs = silences[lastLoss]?.purpose.pauseMs;
+  const longestMs = Math.max(longestLoadMs, beyondMs(budgetOf(rounds)), HEADROOM * intervalMs);
+  if (losingMs !== undefined && losingMs >= longestMs) return { bound: 'any age' };
+  const firstMs = isAtStake(rounds) ? Math.min(intervalMs, budgetOf(rounds) + pastBudgetMs) : intervalMs;
+  const pauseMs = losingMs === undefined ? firstMs : Math.min(GROWTH * losingMs, longestMs);
+  const harmless = silences.length - 1 - lastLoss;
+  const mostWrites = greatest(rounds, 'writes');
+  const needed = isAtStake(rounds) || mostWrites < MANY_WRITES ? RESTS.length : 2;
+  if (harmless < needed) {
+    const loadMs = intervalMs * (RESTS[harmless] ?? 1);
+    // The first write may set off a save, and a store that counts must not meet the same number each time.
+    return undecided({ purpose: { shows: 'silence', pauseMs }, loadMs, faultMs: 0, writes: 2 + harmless });
   }
-  const loadMs = greatest(rounds, 'loadMs');
-  if (isGrowing(rounds)) {
-    const longestMs = Math.max(durations.table.longestLoadMs, beyondBudgetMs);
-    const longerMs = Math.min(Math.max(GROWTH * loadMs, durations.table.secondLoadMs), longestMs);
-    return loadMs < MOST_OF_THE_LOAD * longestMs ? { loadMs: longerMs, faultMs: 0 } : undefined;
+  if (losingMs === undefined) return undefined;
+  // At this pace the timer comes before the number of writes at which the store has saved under the full load.
+  const purpose = { shows: 'interval', pauseMs: pauseMs / mostWrites } as const;
+  return undecided({ purpose, loadMs: HEADROOM * pauseMs, faultMs: 0 });
+}
+
+/** @param intervalMs the most that the young store lets a fault lose. */
+function inAge(rounds: readonly Round[], intervalMs: number, { settleMs }: Clock): Assessment | undefined {
+  const aged = showing(rounds, 'age');
+  const { youngMs, oldMs } = durations.table.ages;
+  const next = (loadMs: number): NextRound => ({ purpose: { shows: 'age' }, loadMs, faultMs: 0 });
+  if (greatest(aged, 'beforeMs') > 2 * intervalMs) {
+    const goesOn = isAtStake(rounds) && aged.length < MOST_AGED;
+    return { bound: 'grows with age', next: goesOn ? next(2 * greatest(aged, 'loadMs')) : undefined };
   }
-  // Where roles are unknown, the node that is hit may no longer be the one that takes the writes.
-  const hasMissed = rounds.length > 2 && rounds.slice(-2).every(({ writes }) => writes === 0);
-  if (hasMissed || aimedIn(rounds) >= MOST_AIMED) return undefined;
-  const leastMs = Math.max(HEADROOM * greatest(rounds, 'beforeMs'), durations.table.secondLoadMs);
-  const timer = timerToTry(rounds, servedMs);
-  if (timer === undefined || timer.everyMs <= 0) return { loadMs: HEADROOM * leastMs, faultMs: 0 };
-  const aheadMs = durations.table.beforeSaveMs + last.delayMs;
-  const periods = Math.ceil((nowMs + leastMs + aheadMs - timer.atMs) / timer.everyMs);
-  return { loadMs: timer.atMs + periods * timer.everyMs - aheadMs - nowMs, faultMs: 0, isAimed: true };
+  // One fault may come just after a save. A second one, on a far older store, is worth its time only for a verdict.
+  const ages = isAtStake(rounds) ? [oldMs(settleMs) / GROWTH, oldMs(settleMs)] : [youngMs(settleMs)];
+  const young = rounds.filter((round) => !aged.includes(round));
+  const ageMs = ages.filter((ms) => ms > greatest(young, 'loadMs'))[aged.length];
+  if (ageMs !== undefined) return undecided(next(ageMs));
+  return greatest(aged, 'beforeMs') > intervalMs ? { bound: 'below double' } : undefined;
+}
+
+/** What these rounds show. The timing of the next one counts from `nowMs`. */
+export function assess(rounds: readonly Round[], clock: Clock): Assessment {
+  const search = latestSearch(rounds);
+  const found = showing(search, 'interval');
+  const { purpose = { shows: 'interval' } } = found.at(-1) ?? {};
+  const steady = intervalBound(found);
+  const timing = nextTiming(found, clock.servedMs, clock.nowMs);
+  if (timing !== undefined) return { bound: steady, next: { ...timing, purpose } };
+  const hasLost = rounds.some(({ losesOlder }) => losesOlder);
+  const failover = hasLost || found.length < rounds.length ? undefined : furtherFailover(rounds);
+  if (failover !== undefined) return { bound: steady, next: failover };
+  // A store that saves within a write may have done so in the last one of each round. Its budget hints at that.
+  const mayBeLuck = isAtStake(rounds) && found.every(({ tookMs }) => tookMs <= durations.table.quickRoundMs);
+  if (!hasLost && !mayBeLuck) return { bound: steady };
+  // A slow load dates a save only to one of its pauses.
+  const isCoarse = (purpose.pauseMs ?? 0) > durations.table.precisionMs(greatest(found, 'beforeMs'));
+  const bound = steady === 'known' && isCoarse ? 'below double' : steady;
+  const earlier = rounds.slice(0, rounds.length - search.length);
+  const intervalMs = ceilingMs(greatest([...earlier, ...found, ...showing(search, 'budget')], 'beforeMs'), bound);
+  if (intervalMs === undefined) return { bound };
+  const close = bound === 'known' ? atTheBudget(search, clock) : undefined;
+  const aged = hasLost ? inAge(rounds, intervalMs, clock) : undefined;
+  return close ?? inSilence(rounds, intervalMs) ?? aged ?? { bound };
 }

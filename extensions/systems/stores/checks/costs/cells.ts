@@ -62,6 +62,8 @@ function lossText(losses: readonly Loss[], count: number, spanMs: number, bound:
   const span = seconds(spanMs);
   const when = losses.some(({ strike }) => strike) ? `, the last ${span}` : count > 1 ? `, over ${span}` : '';
   if (bound === 'below double') return `at least ${figure(count)}${when}, and at most twice that`;
+  if (bound === 'any age') return `at least ${figure(count)}, however long ago they were written`;
+  if (bound === 'grows with age') return `at least ${figure(count)}${when}, and more as the store gets older`;
   if (bound !== 'grows') return `${bound === 'known' ? '' : 'at least '}${figure(count)}${when}`;
   const isShipped = losses.some(({ strike }) => strike?.fault === MACHINE_LOSS);
   return `everything since ${isShipped ? 'it last sent its writes' : 'its last save'}: at least ${figure(count)}${when}`;
@@ -77,15 +79,17 @@ export function lossCell(losses: readonly Loss[], bound: LossBound, ...lines: re
   const { length } = writes;
   const spanMs = Math.max(...losses.map((loss) => loss.spanMs));
   const atMostMs = ceilingMs(spanMs, bound);
-  const isAllowed = losses.every(isWithinBudget);
+  // Where the age of a write does not save it, no span is the worst, and the greatest number of writes is shown.
+  const isCounted = bound === 'any age';
+  const isAllowed = !isCounted && losses.every(isWithinBudget);
   const isKept = bound === 'known' || losses.every(({ strike }) => (atMostMs ?? UNBOUNDED) <= (strike?.lostMs ?? 0));
   const allowance = isAllowed ? ` (${isKept ? '' : 'so far '}within the budget)` : '';
   // A loss beyond the budget must not hide behind a longer one within it.
-  const rank = (isAllowed ? 0 : UNBOUNDED) + (bound === 'grows' ? UNBOUNDED / 2 : 0);
+  const rank = (isAllowed ? 0 : UNBOUNDED) + (bound === 'grows' || isCounted ? UNBOUNDED / 2 : 0);
   const sentence = `${amount(length, 'acknowledged write')} could not be read: ${someOf(writes.map(nameOf))}`;
   const base = {
     text: lossText(losses, length, spanMs, bound) + allowance,
-    harm: rank + 1 + (atMostMs ?? spanMs) + HARM_OF_A_WRITE * length,
+    harm: rank + 1 + (isCounted ? 0 : (atMostMs ?? spanMs)) + HARM_OF_A_WRITE * length,
     evidence: { lines: [oldest.due, newest.due, ...lines], sentence },
   };
   return {
@@ -139,5 +143,6 @@ export function stallCell(
   // An election at the end of one fault may move the leader to a node that has had its turn, so that no fault hits it.
   const mayHaveMovedLeader = ended !== undefined && to.line > ended.line && ms >= durations.table.noticeableStallMs;
   if (hasHiddenRoles && isLasting && !isMixed && mayHaveMovedLeader) return lowerBound('at least', ms - atLeastMs);
-  return timeCell(cell(`up to ${seconds(ms)}`, ms, ...lines), atLeastMs, ms);
+  // A store may draw its timeouts, or count them from the renewal of a lease, so the next failover may take longer.
+  return timeCell(cell(`about ${seconds(ms)}`, ms, ...lines), atLeastMs, ms);
 }

@@ -7,6 +7,12 @@ import * as fc from 'fast-check';
 import type { Budget } from '../../../stores/driver/budget.ts';
 import type { FaultKind, Role } from '../account.ts';
 
+/**
+ * What else decides when a node saves. It saves every `saveWrites` writes by `count`, or by that and its timer, whichever
+ * is first. It looks at its timer only at the `next write`. Or its timer grows with its `age`.
+ */
+export type SaveHabit = 'count' | 'count or timer' | 'next write' | 'age';
+
 /** How a store is built. Each shard has one leader, which takes its writes and serves its reads. */
 export interface TimedDesign {
   readonly size: 1 | 3;
@@ -20,8 +26,13 @@ export interface TimedDesign {
   readonly firstLeader: number;
   /** How long the others wait before they replace a leader. Without it the leaders are fixed. */
   readonly electionMs?: number | undefined;
+  /** Each election draws a further time up to this. */
+  readonly electionSpreadMs?: number;
   /** How often a node saves. A crash takes what it has got since. 0 saves each write. */
   readonly saveMs: number;
+  /** Without it, only the timer decides. */
+  readonly savesBy?: SaveHabit | undefined;
+  readonly saveWrites?: number;
   /** How often a leader ships its log. With 0, a majority holds each write before it is acknowledged. */
   readonly shipMs: number;
   /** For how long a leader that ships its log goes on taking writes without a majority. Without it, it never stops. */
@@ -44,6 +55,7 @@ export interface TimedDesign {
 
 /** The most that one fault can cost, however its moment and its length are chosen. */
 export interface Worst {
+  /** Infinite if a slower load or an older store always loses more. */
   readonly lostMs: number;
   /** Infinite if writes stall for as long as the fault lasts. */
   readonly stalledMs: number;
@@ -56,8 +68,12 @@ export function settleMsOf({ electionMs = 0, evictionMs = 0, shipMs, handoverMs,
   return Math.max(10_000, Math.ceil(1.5 * (Math.max(electionMs, evictionMs, handoverMs) + shipMs + startMs)));
 }
 
+function unsavedMs({ saveMs, savesBy = 'count or timer' }: TimedDesign): number {
+  return savesBy === 'count or timer' ? saveMs : FOREVER;
+}
+
 function worstOnLeader(design: TimedDesign, fault: FaultKind): Worst {
-  const { electionMs, saveMs, shipMs, stepDownMs = FOREVER, handoverMs, isReplicated } = design;
+  const { electionMs, shipMs, stepDownMs = FOREVER, handoverMs, isReplicated } = design;
   if (fault === 'shutdown') return { lostMs: 0, stalledMs: handoverMs };
   if (fault === 'full disk') return { lostMs: 0, stalledMs: FOREVER };
   if (fault === 'partition' && (shipMs > 0 || !isReplicated)) {
@@ -66,7 +82,7 @@ function worstOnLeader(design: TimedDesign, fault: FaultKind): Worst {
   }
   if (electionMs !== undefined) return { lostMs: shipMs, stalledMs: electionMs };
   if (fault === 'machine loss') return { lostMs: shipMs, stalledMs: FOREVER };
-  return { lostMs: fault === 'crash' || fault === 'power' ? saveMs : 0, stalledMs: FOREVER };
+  return { lostMs: fault === 'crash' || fault === 'power' ? unsavedMs(design) : 0, stalledMs: FOREVER };
 }
 
 /** A node of unknown role may be a leader or a follower. A former leader that merges brings its writes back. */
@@ -88,7 +104,7 @@ export function worstOf(design: TimedDesign, fault: FaultKind, role: Role): Wors
     case 'a majority':
       return { lostMs: 0, stalledMs: 0 };
     case 'all nodes':
-      return { lostMs: fault === 'crash' || fault === 'power' ? design.saveMs : 0, stalledMs: FOREVER };
+      return { lostMs: fault === 'crash' || fault === 'power' ? unsavedMs(design) : 0, stalledMs: FOREVER };
   }
 }
 
@@ -111,10 +127,19 @@ const failover = replication.chain((drawn) =>
     .map((election) => ({ ...drawn, ...election })),
 );
 const unreplicated = fc.record({ saveMs: fc.oneof(fc.constant(0), timer, timer), shipMs: fc.constant(0) });
+/** A saving that depends on the load or on the age of the store. Under the kit's load it comes every few seconds or sooner. */
+const unsteady = fc.record({
+  saveMs: timerUpTo(3000),
+  shipMs: fc.constant(0),
+  savesBy: fc.constantFrom<SaveHabit>('count', 'count or timer', 'next write', 'age'),
+  saveWrites: fc.integer({ min: 5, max: 100 }),
+});
 
 const three = { size: 3, shards: 1, isReplicated: true, showsRoles: true } as const;
+const one = { size: 1, shards: 1, isReplicated: false, showsRoles: false } as const;
 const layouts = fc.oneof(
-  unreplicated.map((timers) => ({ ...three, ...timers, size: 1, isReplicated: false, showsRoles: false }) as const),
+  unreplicated.map((timers) => ({ ...one, ...timers })),
+  unsteady.map((timers) => ({ ...one, ...timers })),
   unreplicated.map((timers) => ({ ...three, ...timers, shards: 3, isReplicated: false, showsRoles: false }) as const),
   replication.map((timers) => ({ ...three, ...timers })),
   { weight: 3, arbitrary: failover.map((timers) => ({ ...three, ...timers })) },
@@ -132,9 +157,13 @@ const habits = fc.record({
   hasDiskFaults: fc.boolean(),
 });
 
-/** The budget is half of what the slowest timer of its sort takes, so the store does not keep it. */
+/** More than such a store loses while it is young and under the kit's load. */
+const LOOSE_BUDGET = { lostMs: 4000 };
+
+/** The store does not keep its budget. That is half of what the slowest timer of its sort takes, if a timer bounds the loss. */
 function withTightBudget(design: TimedDesign, key: 'lostMs' | 'stalledMs' | undefined): TimedDesign {
   const { saveMs, shipMs, electionMs = 0, handoverMs, showsRoles } = design;
+  if (unsavedMs(design) === FOREVER && (key || design.savesBy === 'age')) return { ...design, budget: LOOSE_BUDGET };
   if (key === 'lostMs' && Math.max(saveMs, shipMs) >= 1000)
     return { ...design, budget: { lostMs: Math.ceil(Math.max(saveMs, shipMs) / 2) } };
   const slowestMs = electionMs > 0 && showsRoles ? Math.max(electionMs, handoverMs) : 0;

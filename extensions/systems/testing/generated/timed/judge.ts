@@ -24,7 +24,8 @@ function keptWrongly(design: TimedDesign, table: readonly Incident[], conforms: 
     return (['lostMs', 'stalledMs'] as const).flatMap((key) => {
       const allowedMs = design.budget?.[key];
       // A stall that lasts as long as its fault comes only where the store does not promise to serve.
-      if (allowedMs === undefined || !Number.isFinite(worst[key]) || !(conforms || isSaidKept[key])) return [];
+      const isUnpromised = key === 'stalledMs' && !Number.isFinite(worst[key]);
+      if (allowedMs === undefined || isUnpromised || !(conforms || isSaidKept[key])) return [];
       const isKept = worst[key] <= allowedMs || isNear(allowedMs, worst[key]);
       return isKept ? [] : `${happened}: ${key}: ${allowedMs} counts as kept, but the timers allow ${worst[key]} ms`;
     });

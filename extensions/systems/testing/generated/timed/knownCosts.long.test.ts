@@ -10,7 +10,7 @@ import type { Store } from '../../../stores/driver/store.ts';
 import { pause } from '../../memoryCluster.ts';
 import { check } from '../../verdicts.ts';
 import { isNear } from '../cells.ts';
-import type { TimedDesign } from './design.ts';
+import { type TimedDesign, worstOf } from './design.ts';
 import { timedStore } from './store.ts';
 
 const seeds = Array.from({ length: isWhole ? 5 : 1 }, (_, nth) => testSeed + nth);
@@ -206,6 +206,38 @@ describe.for(seeds)('with the seed %i', (seed) => {
   test('a node that saves once a minute can lose a minute', async () => {
     const result = await judged(() => storeWith({ ...unreplicated, size: 1, saveMs: 60_000 }), 'DU-1');
     expectRoomFor(lost(result, /^the node crashed$/), 60_000);
+  });
+
+  const single = { ...unreplicated, size: 1, budget: { lostMs: 2000 } } as const;
+  const crashWith = async (differences: Partial<TimedDesign>) => {
+    const options = { seed, scenarios: ['all nodes crash under load'], runs: 0, shrinkExecutions: 0 };
+    const result = await check(() => storeWith({ ...single, ...differences }), options);
+    return { verdict: result.verdict, cell: lost(result, /^the node crashed$/) };
+  };
+
+  test('a node that saves every 20 writes keeps no budget, and its loss is given in writes', async () => {
+    const { verdict, cell } = await crashWith({ saveMs: 1, savesBy: 'count', saveWrites: 20 });
+    expect([verdict, cell?.text]).toEqual(['violates', expect.stringMatching(/^at least 1[4-9], however long ago/)]);
+  });
+
+  test.for<[Partial<TimedDesign>, string]>([
+    [{ saveMs: 500, savesBy: 'next write' }, 'violates'],
+    [{ saveMs: 500, savesBy: 'age' }, 'violates'],
+    [{ saveMs: 3000, savesBy: 'count or timer', saveWrites: 15 }, 'violates'],
+    [{ saveMs: 1500, savesBy: 'count or timer', saveWrites: 15 }, 'conforms'],
+    [{ saveMs: 2100 }, 'violates'],
+    [{ saveMs: 1950 }, 'conforms'],
+  ])('with a budget of 2 s, a node with %j %s', async ([differences, expected]) => {
+    const { verdict, cell } = await crashWith(differences);
+    expect(verdict, cell?.text).toBe(expected);
+    expectRoomFor(cell, worstOf({ ...sound, ...single, ...differences }, 'crash', 'the node').lostMs);
+  });
+
+  test('a failover that takes from 3 to 9 s exceeds a budget of 7 s, although the first is quick', async () => {
+    const open = () => storeWith({ electionSpreadMs: 6000, budget: { stalledMs: 7000 } });
+    const result = await check(open, { seed, scenarios: ['the leader crashes under load'], shrinkExecutions: 0 });
+    const cell = stalled(result, /^the leader crashed$/);
+    expect([result.verdict, cell?.text]).toEqual(['violates', expect.stringMatching(/^about [78]/)]);
   });
 
   test('a lost machine exceeds its budget, although a leader that returns would merge its writes', async () => {

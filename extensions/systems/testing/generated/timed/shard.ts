@@ -45,20 +45,26 @@ interface Copy {
   hasDiverged: boolean;
 }
 
+/** Its multiples spread evenly between two whole numbers, as random draws do. The first is the least. */
+const GOLDEN_RATIO = 1.618;
+
 /** Tells whether a condition has held without a break for some time. */
 class Timeout {
   hasPassed = false;
   #cancel: (() => void) | undefined;
+  #runs = 0;
 
   /** @param ms without it, the timeout never passes. */
   constructor(
     private readonly machines: Machines,
     private readonly ms: number | undefined,
+    private readonly spreadMs = 0,
   ) {}
 
   runWhile(holds: boolean): void {
     if (holds && this.ms !== undefined) {
-      this.#cancel ??= this.machines.after(this.ms, () => {
+      if (this.#cancel !== undefined) return;
+      this.#cancel = this.machines.after(this.ms + this.spreadMs * ((GOLDEN_RATIO * this.#runs++) % 1), () => {
         this.hasPassed = true;
       });
       return;
@@ -92,7 +98,7 @@ export class Shard {
     this.#leader = empty(leader);
     this.#copies = [this.#leader, ...followers.map(empty)];
     this.#inSync = this.#copies;
-    this.#election = new Timeout(machines, design.electionMs);
+    this.#election = new Timeout(machines, design.electionMs, design.electionSpreadMs);
     this.#stepDown = new Timeout(machines, design.stepDownMs);
     this.#eviction = new Timeout(machines, design.evictionMs);
   }

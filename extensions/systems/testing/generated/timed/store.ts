@@ -11,6 +11,8 @@ import { continues, idsIn, type Machines, Shard } from './shard.ts';
 const CALL_MS = { write: 100, read: 50 };
 /** How long a process lives on after it has handed over. */
 const EXIT_MS = 500;
+/** A store that saves by its age waits for this share of the time that it has run, if that is longer than its timer. */
+const AGEING = 0.2;
 const PROOF = 'it took effect';
 
 class TimedStore implements Machines, Insight {
@@ -26,6 +28,10 @@ class TimedStore implements Machines, Insight {
   /** The calls that hang. Each looks again when something has happened. */
   readonly #waiting: (() => void)[] = [];
   #isClosed = false;
+  /** When the only node last started and saved, and how many writes it has taken since. Only `savesBy` needs these. */
+  #startedMs = performance.now();
+  #savedMs = performance.now();
+  #unsaved = 0;
 
   constructor(private readonly design: TimedDesign) {
     const { size, shards, firstLeader, isReplicated, shipMs, saveMs, phase } = design;
@@ -150,7 +156,21 @@ class TimedStore implements Machines, Insight {
     if (shard.awaitsFollower) await this.#while(() => shard.awaitsFollower);
     if (!shard.takesWrites) return 'failed';
     shard.append(id);
+    this.#unsaved += 1;
+    if (this.#savesAtWrite) this.#save(shard.leader);
     return 'ok';
+  }
+
+  get #savesAtWrite(): boolean {
+    const { savesBy, saveMs, saveWrites = 1 } = this.design;
+    if (savesBy === 'next write') return performance.now() - this.#savedMs >= saveMs;
+    return (savesBy === 'count' || savesBy === 'count or timer') && this.#unsaved >= saveWrites;
+  }
+
+  #save(node: string): void {
+    for (const shard of this.#shards) shard.save(node);
+    this.#savedMs = performance.now();
+    this.#unsaved = 0;
   }
 
   async #read(): Promise<readonly string[]> {
@@ -176,6 +196,9 @@ class TimedStore implements Machines, Insight {
   #start(node: string): void {
     const serve = (): void => {
       this.#down.delete(node);
+      this.#startedMs = performance.now();
+      this.#savedMs = performance.now();
+      this.#unsaved = 0;
       this.#saveAfter(this.design.saveMs, node);
     };
     this.#cancels.set(node, this.after(this.design.startMs, serve));
@@ -205,10 +228,12 @@ class TimedStore implements Machines, Insight {
 
   /** A node counts the time to its next save from its start. */
   #saveAfter(ms: number, node: string): void {
-    if (this.design.saveMs === 0) return;
+    const { saveMs, savesBy } = this.design;
+    if (saveMs === 0 || savesBy === 'count' || savesBy === 'next write') return;
     const save = (): void => {
-      if (this.runs(node)) for (const shard of this.#shards) shard.save(node);
-      this.#saveAfter(this.design.saveMs, node);
+      if (this.runs(node)) this.#save(node);
+      const ageMs = savesBy === 'age' ? performance.now() - this.#startedMs : 0;
+      this.#saveAfter(Math.max(saveMs, AGEING * ageMs), node);
     };
     this.#cancels.set(node, this.after(ms, save));
   }
