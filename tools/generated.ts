@@ -12,6 +12,7 @@ import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { backupJobSchema } from './schemas/backupJob.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
+import { storeComparisonFile } from './schemas/storeComparison.ts';
 import { composeSchema } from './schemas/compose.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
@@ -57,6 +58,7 @@ export const generatedPages: readonly GeneratedPage[] = [
     render: () => renderContainers('starrocks-shared-data', starrocksSharedData),
   },
   ...comparisonSchemas,
+  storeComparisonFile,
   containersSchema,
   deviationsSchema,
   explanationSchema,

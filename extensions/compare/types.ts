@@ -6,6 +6,7 @@ import type { FailureKind } from '../../engine/search/finding.ts';
 import type { Limit } from '../../fixtures/documents.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import type { Both, Side } from '../../model/util/sides.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 
 /** A row of a timeline, or the answer to a command, without anything that depends on ids. */
@@ -31,19 +32,8 @@ export interface Difference extends Pick<CanonicalRow, 'subject' | 'name'> {
   readonly target: string;
 }
 
-export type { StepFailure };
-
-/** One of a kind for each build. */
-export interface Both<T> {
-  readonly base: T;
-  readonly target: T;
-}
-
-/** One of the two builds. */
-export type Side = 'base' | 'target';
-
-/** The other one. */
-export const opposite = { base: 'target', target: 'base' } as const;
+export { opposite } from '../../model/util/sides.ts';
+export type { Both, Side, StepFailure };
 
 /** What one build did in an example. */
 export interface Conduct {

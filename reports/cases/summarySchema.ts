@@ -68,6 +68,7 @@ export const evidenceSchema = open<Evidence>({
 const bounds = open<Bounds>({ atLeast: number, atMost: optional(number) });
 
 const incident = open<Incident>({
+  id: optional(words),
   happened: words,
   times: count,
   scenario: optional(words),

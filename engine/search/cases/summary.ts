@@ -74,6 +74,8 @@ export interface Cost<Proof = Evidence> {
 
 /** Something that has happened to the target, such as `the leader crashed`, with the worst that it has cost. */
 export interface Incident<Proof = Evidence> {
+  /** Such as `leader/crash`. It stays the same when the row is reworded. Older reports lack it; see {@link rowId}. */
+  readonly id?: string;
   readonly happened: string;
   /** 0 if its costs follow from the design, and it was not tried. */
   readonly times: number;
@@ -196,10 +198,16 @@ function covering<Proof>(worst: Cost<Proof>, all: readonly Cost<Proof>[]): Cost<
   return { ...worst, ...(ms && { ms }), ...(writes && { writes }) };
 }
 
+/** What tells a row from the others. A row of an older report has only its words. */
+export function rowId({ id, happened }: Pick<Incident, 'id' | 'happened'>): string {
+  return id ?? happened;
+}
+
 /** One incident for each thing that has happened, with the worst cost in each column. */
 export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
-  const byName = [...grouped(all, ({ happened }) => happened)].sort(([one], [other]) => (one < other ? -1 : 1));
-  return byName.slice(0, MOST_NAMES).map(([happened, same]) => {
+  const rows = [...grouped(all, rowId).values()].sort(([one], [other]) => (one.happened < other.happened ? -1 : 1));
+  return rows.slice(0, MOST_NAMES).map((same) => {
+    const [{ id, happened }] = same;
     const columns = grouped(
       same.flatMap(({ costs }) => costs),
       ({ column }) => column,
@@ -210,7 +218,7 @@ export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly
     const fault = showing.find((each) => each.fault !== undefined)?.fault;
     const costs = worst.map((cost) => covering(cost, columns.get(cost.column) ?? []));
     const times = sumOf(same.map((each) => each.times));
-    return { happened, times, ...(scenario && { scenario }), ...(fault && { fault }), costs };
+    return { ...(id && { id }), happened, times, ...(scenario && { scenario }), ...(fault && { fault }), costs };
   });
 }
 

@@ -4,15 +4,18 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
-import type { Incident } from '../../../engine/search/index.ts';
+import { type Incident, rowId } from '../../../engine/search/index.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
-import { costIn, incidentsIn } from '../../../reports/cases/incidents.ts';
+import { type Both, opposite, type Side, sides } from '../../../model/util/sides.ts';
+import { costIn, incidentsIn, WRITES_LOST } from '../../../reports/cases/incidents.ts';
 import type { CaseRecord } from '../../../reports/cases/record.ts';
 import { systemFixture } from '../runner/fixture.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
+import { UNBOUNDED } from '../stores/checks/costs/cells.ts';
+import { MACHINE_LOSS } from '../stores/driver/budget.ts';
 import type { Bench, Repeat } from './bench.ts';
-import { type Both, costsMore, exceeds, type Side, sides, worseSide } from './noise.ts';
-import { type Speed, speedOf } from './price.ts';
+import { costsMore, exceeds, worseSide } from './noise.ts';
+import { medianOf, type Speed, speedOf } from './price.ts';
 
 /** A result that is as likely as its opposite falls to one side so often in one of a thousand comparisons. */
 export const ROUNDS = 5;
@@ -33,12 +36,15 @@ export interface OneSided {
 
 /** A cell in which the two tables seem to differ. */
 export interface CellDifference {
-  readonly happened: string;
+  /** The id of its row. */
+  readonly row: string;
   readonly column: string;
   readonly worse: Side;
   /** The name of the scenario that has shown the worse cost. */
   readonly scenario: string;
   readonly repeats: Both<(Incident | undefined)[]>;
+  /** The violations of each repeat of that scenario on the target. */
+  readonly violations: Repeat['violations'][];
 }
 
 /** What the repeats have shown. */
@@ -63,17 +69,30 @@ export interface RepeatOptions {
   onStep(text: string): void;
 }
 
-const otherThan = (side: Side): Side => (side === 'base' ? 'target' : 'base');
-
 /** Whether the repeats show that only one side breaks a promise. */
 export function isConfirmed({ brokenBy, failures, passes }: OneSided): boolean {
-  const other = otherThan(brokenBy);
+  const other = opposite[brokenBy];
   return failures[brokenBy] >= FAILURES && failures[other] === 0 && passes[other] === ROUNDS;
 }
 
 /** Whether the other side has broken the promise too. */
 export function isShared({ brokenBy, failures }: OneSided): boolean {
-  return failures[otherThan(brokenBy)] > 0;
+  return failures[opposite[brokenBy]] > 0;
+}
+
+/** A loss that no budget accepts, a missed deadline, or an outage that does not end. */
+function isForbidden(row: Incident | undefined, column: string, violations: Repeat['violations'] = []): boolean {
+  const cost = row && costIn(row, column);
+  if (row === undefined || cost === undefined) return false;
+  // With a fixed leader, the loss of its machine breaks no promise.
+  if (row.fault === MACHINE_LOSS && violations.length === 0) return false;
+  if (column === WRITES_LOST) return !cost.isWithinBudget;
+  return violations.some(({ mustRecur }) => mustRecur || cost.harm >= UNBOUNDED);
+}
+
+/** Whether the target does more of a harm that it must not do at all. */
+export function isUnacceptable({ worse, column, repeats, violations }: CellDifference): boolean {
+  return worse === 'target' && repeats.target.every((row, nth) => isForbidden(row, column, violations[nth]));
 }
 
 function violationsOf({ result }: CaseRecord) {
@@ -82,7 +101,7 @@ function violationsOf({ result }: CaseRecord) {
 
 function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
   const all = sides.flatMap((brokenBy) => {
-    const other = records[otherThan(brokenBy)];
+    const other = records[opposite[brokenBy]];
     const broken = violationsOf(other).flatMap(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks]);
     const promised = other.properties.map(({ id }) => id).filter((id) => !broken.includes(id));
     return violationsOf(records[brokenBy]).flatMap(({ failure: { property }, scenario }) => {
@@ -95,20 +114,30 @@ function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
   return distinctBy(all, ({ property }) => property);
 }
 
-function sideThatCostsMore(rows: Both<readonly (Incident | undefined)[]>, column: string): Side | undefined {
-  return worseSide(rows, (one, other) => costsMore(one && costIn(one, column), other && costIn(other, column)));
+function sideThatCostsMore(
+  rows: Both<readonly (Incident | undefined)[]>,
+  column: string,
+  speeds?: Both<readonly Speed[]>,
+): Side | undefined {
+  const cellsOf = (side: Side) => {
+    const perSecond = medianOf(speeds?.[side].map((speed) => speed.perSecond) ?? []);
+    return rows[side].map((row) => ({ cost: row && costIn(row, column), perSecond }));
+  };
+  return worseSide({ base: cellsOf('base'), target: cellsOf('target') }, (one, other) =>
+    costsMore(one.cost, other.cost, one.perSecond && other.perSecond ? one.perSecond / other.perSecond : 1),
+  );
 }
 
 function seemingDifferences(records: Both<CaseRecord>): readonly CellDifference[] {
   const ofTarget = incidentsIn(records.target);
   return incidentsIn(records.base).flatMap((base) => {
-    const { happened } = base;
-    const rows = { base, target: ofTarget.find((each) => each.happened === happened) };
+    const row = rowId(base);
+    const rows = { base, target: ofTarget.find((each) => rowId(each) === row) };
     return base.costs.flatMap(({ column }) => {
       const worse = sideThatCostsMore({ base: [rows.base], target: [rows.target] }, column);
       const scenario = worse && rows[worse]?.scenario;
       return worse && scenario !== undefined
-        ? { happened, column, worse, scenario, repeats: { base: [], target: [] } }
+        ? { row, column, worse, scenario, repeats: { base: [], target: [] }, violations: [] }
         : [];
     });
   });
@@ -135,10 +164,11 @@ async function repeatAll(cells: readonly CellDifference[], promises: readonly On
     if (violations.some((each) => each.property === property)) failures[side] += 1;
     else if (violations.length === 0 && obstacle === undefined) passes[side] += 1;
   }
-  for (const { scenario: name, happened, repeats } of cells) {
+  for (const { scenario: name, row, repeats, violations } of cells) {
     const scenario = bench.named(name);
-    const rows = scenario === undefined ? [] : (await repeatOf(scenario)).rows;
-    repeats[side].push(rows.find((row) => row.happened === happened));
+    const repeat = scenario && (await repeatOf(scenario));
+    repeats[side].push(repeat?.rows.find((each) => rowId(each) === row));
+    if (side === 'target') violations.push(repeat?.violations ?? []);
   }
 }
 
@@ -171,7 +201,7 @@ export async function differencesOf(records: Both<CaseRecord>, options: RepeatOp
         await play(side, measuresSpeed);
         if (options.isOver()) throw new TargetError('unable', 'the time was over (see --time)');
       }
-      cells = cells.filter(({ repeats, column, worse }) => sideThatCostsMore(repeats, column) === worse);
+      cells = cells.filter(({ repeats, column, worse }) => sideThatCostsMore(repeats, column, speeds) === worse);
     }
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;

@@ -1,49 +1,29 @@
 /** Puts the comparison of two stores into words: its verdict, and their tables side by side. */
 
-import type { Incident } from '../../../engine/search/index.ts';
+import { type Incident, rowId } from '../../../engine/search/index.ts';
 import { grouped } from '../../../model/util/lists.ts';
+import { type Both, type Side, sides } from '../../../model/util/sides.ts';
 import { cellsOf, columnsOf, foldedRows, incidentsIn, type Table } from '../../../reports/cases/incidents.ts';
 import type { CaseReport } from '../../../reports/cases/report.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import { counted } from '../../../reports/text.ts';
-import { type Differences, isConfirmed, isShared, type OneSided, ROUNDS } from './comparison.ts';
-import { type Both, type Side, sides } from './noise.ts';
+import { type Differences, isConfirmed, isShared, isUnacceptable, type OneSided, ROUNDS } from './comparison.ts';
 import { CLIENTS, latencyText, medianOf, rateText, type Speed } from './price.ts';
-
-/** The comparison of two stores, as `comparison.json` holds it. The texts may quote the stores. */
-export interface StoreComparison {
-  readonly kind: 'tabletproof-store-comparison';
-  readonly version: 1;
-  readonly base: string;
-  readonly target: string;
-  /** `violates` if the target breaks a promise that the base keeps. */
-  readonly verdict: 'violates' | 'no worse' | 'unknown';
-  /** The ids of those promises. */
-  readonly broken: readonly string[];
-  /** How many promises, cells and figures of speed differ beyond the noise. */
-  readonly differences: number;
-  readonly headline: string;
-  /** What the cells of the table list. */
-  readonly legend: string;
-  readonly table: Table;
-  readonly remarks: readonly string[];
-  readonly verdictLine: string;
-}
+import type { StoreComparison } from './storeComparison.ts';
 
 const changeOf = (worse: Side | undefined): string =>
   worse === undefined ? '' : worse === 'base' ? 'better' : 'worse';
 
 function incidentRows(reports: Both<CaseReport>, { cells }: Differences, columns: readonly string[]): Table[1] {
   const folded = { base: foldedRows(reports.base.record), target: foldedRows(reports.target.record) };
-  const names = new Set(sides.flatMap((side) => incidentsIn(reports[side].record).map(({ happened }) => happened)));
-  const differing = (name: string) => cells.filter(({ happened }) => happened === name);
-  const placeOf = (side: Side, name: string): number =>
-    folded[side].findIndex(({ incidents }) => incidents.some(({ happened }) => happened === name));
-  const keyOf = (name: string): string =>
-    differing(name).length > 0 ? name : sides.map((side) => placeOf(side, name)).join();
-  const rows = [...grouped(names, keyOf).values()].map((same) => {
+  const ids = new Set(sides.flatMap((side) => incidentsIn(reports[side].record).map(rowId)));
+  const differing = (id: string) => cells.filter(({ row }) => row === id);
+  const placeOf = (side: Side, id: string): number =>
+    folded[side].findIndex(({ incidents }) => incidents.some((each) => rowId(each) === id));
+  const keyOf = (id: string): string => (differing(id).length > 0 ? id : sides.map((side) => placeOf(side, id)).join());
+  const rows = [...grouped(ids, keyOf).values()].map((same) => {
     const own = (side: Side): readonly Incident[] =>
-      incidentsIn(reports[side].record).filter(({ happened }) => same.includes(happened));
+      incidentsIn(reports[side].record).filter((each) => same.includes(rowId(each)));
     const textOf = (side: Side): string =>
       cellsOf(reports[side].record, own(side), columns).slice(1).filter(Boolean).join('; ') || 'no such row';
     const once = (own('base').length > 0 ? own('base') : own('target')).map((each) => ({ ...each, times: 1 }));
@@ -107,6 +87,17 @@ function doubtAbout(reports: Both<CaseReport>, { promises, obstacle }: Differenc
   return obstacle ?? (unsure && `the target broke ${unsure.property} too rarely to tell it from the base`);
 }
 
+/** The headline and the last line for a target that is worse. */
+function wordsForViolation(reports: Both<CaseReport>, broken: readonly string[], rows: readonly string[]) {
+  const base = reports.base.record.target;
+  const { record } = reports.target;
+  if (broken.length > 0)
+    return [`Violation: ${record.target} breaks ${listed(broken)}, which ${base} keeps.`, `violates: ${listed(broken)}`];
+  const worse = incidentsIn(record).filter((row) => rows.includes(rowId(row)));
+  const [when] = cellsOf(record, worse.map((row) => ({ ...row, times: 1 })), []);
+  return [`Violation: ${record.target} does more harm than ${base} when ${when}.`, `violates: more harm when ${when}`];
+}
+
 /** The verdict on two stores, with all that is shown of it. */
 export function storeComparison(reports: Both<CaseReport>, differences: Differences): StoreComparison {
   const base = reports.base.record.target;
@@ -115,18 +106,19 @@ export function storeComparison(reports: Both<CaseReport>, differences: Differen
   const broken = confirmed.flatMap(({ brokenBy, property }) => (brokenBy === 'target' ? property : []));
   const count = confirmed.length + differences.cells.length + Object.values(differences.slower).filter(Boolean).length;
   const doubt = doubtAbout(reports, differences);
-  const verdict = broken.length > 0 ? 'violates' : doubt === undefined ? 'no worse' : 'unknown';
+  const moreHarm = differences.cells.filter(isUnacceptable).map(({ row, column }) => ({ row, column }));
+  const verdict = broken.length + moreHarm.length > 0 ? 'violates' : doubt === undefined ? 'no worse' : 'unknown';
   const columns = columnsOf(sides.flatMap((side) => incidentsIn(reports[side].record)));
   const found = count === 0 ? 'no difference' : counted(count, 'difference');
   const words = {
-    violates: [`Violation: ${target} breaks ${listed(broken)}, which ${base} keeps.`, `violates: ${listed(broken)}`],
+    violates: wordsForViolation(reports, broken, moreHarm.map(({ row }) => row)),
     unknown: [`No verdict on ${target} beside ${base}.`, `unknown: ${doubt}`],
     'no worse': [
       `${target} breaks no promise that ${base} keeps.`,
       `no promise is newly broken; ${found} beyond the noise`,
     ],
   } as const;
-  const [headline, verdictLine] = words[verdict];
+  const [headline = '', verdictLine = ''] = words[verdict];
   return {
     kind: 'tabletproof-store-comparison',
     version: 1,
@@ -134,6 +126,7 @@ export function storeComparison(reports: Both<CaseReport>, differences: Differen
     target,
     verdict,
     broken,
+    moreHarm,
     differences: count,
     headline,
     legend: `A cell lists: ${columns.join('; ')}. Only what ${ROUNDS} repeats on each side bear out is marked.`,

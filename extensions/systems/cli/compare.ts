@@ -1,6 +1,6 @@
 /** `compare` on two stores: it certifies each, repeats what seems to differ, and shows their tables side by side. */
 
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { searchOn } from '../../../cli/cases/certify.ts';
@@ -24,8 +24,9 @@ import { LONGEST_TEXT, markdown, markdownTable, plain } from '../../../reports/t
 import { inert, wrapped } from '../../../reports/wrapping.ts';
 import { Bench } from '../changes/bench.ts';
 import { type Differences, differencesOf } from '../changes/comparison.ts';
-import { type Both, type Side, sides } from '../changes/noise.ts';
-import { type StoreComparison, storeComparison } from '../changes/sideBySide.ts';
+import { type Both, type Side, sides } from '../../../model/util/sides.ts';
+import { storeComparison } from '../changes/sideBySide.ts';
+import type { StoreComparison } from '../changes/storeComparison.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
 import { kind } from './kind.ts';
 import { loadDriver } from './load.ts';
@@ -46,6 +47,8 @@ const CHOICES = ['suite', 'scenario', 'nemesis', 'length'] as const;
 const SEARCH_SHARE = 1 / 3;
 
 const NOT_REPEATED: Differences = { promises: [], cells: [], speeds: { base: [], target: [] }, slower: {} };
+
+const FILES = { page: 'comparison.html', summary: 'comparison.md', document: 'comparison.json' };
 
 const exitCodes = { violates: exits.violates, 'no worse': exits.conforms, unknown: exits.unknown };
 const tones = { violates: 'bad', 'no worse': 'good', unknown: 'warn' } as const;
@@ -75,7 +78,7 @@ function textOf(
   columns: number,
 ) {
   const paragraph = (text: string): string => wrapped(plain(text, LONGEST_TEXT), 0, columns);
-  const last = [...[legend, ...remarks].map(paragraph), `report: ${join(out, 'comparison.html')}`, plain(verdictLine)];
+  const last = [...[legend, ...remarks].map(paragraph), `report: ${join(out, FILES.page)}`, plain(verdictLine)];
   return inert([paragraph(headline), fittedTable(...rows, columns), last.join('\n')].join('\n\n'));
 }
 
@@ -91,9 +94,9 @@ function writeFiles(comparison: StoreComparison, out: string): void {
     markdownTable(heads, escapedRows),
     ...[legend, ...remarks, verdictLine].map(markdown),
   ];
-  writeFileSync(join(out, 'comparison.html'), pageOf(plain(verdictLine), body));
-  writeFileSync(join(out, 'comparison.md'), `${blocks.join('\n\n')}\n`);
-  writeFileSync(join(out, 'comparison.json'), jsonText(comparison));
+  writeFileSync(join(out, FILES.page), pageOf(plain(verdictLine), body));
+  writeFileSync(join(out, FILES.summary), `${blocks.join('\n\n')}\n`);
+  writeFileSync(join(out, FILES.document), jsonText(comparison));
 }
 
 /** Compares the stores that the command names, and gives the exit code. */
@@ -106,6 +109,8 @@ export async function compareStores(command: Command, context: Context): Promise
   for (const side of sides) expectReportFolder(join(out, side));
   // A mistake in the target's file should not wait for the search on the base.
   const drivers = { base: await loadDriver(names.base), target: await loadDriver(names.target) };
+  // A run that is interrupted must not leave an earlier verdict beside its own reports.
+  for (const name of Object.values(FILES)) rmSync(join(out, name), { force: true });
   return withSession(kind, async (session) => {
     const base = await certified('base', options, session, context);
     if (session.signal.aborted) return exits.interrupted;
@@ -123,6 +128,6 @@ export async function compareStores(command: Command, context: Context): Promise
     );
     writeFiles(comparison, out);
     print(context, options.format, comparison, () => textOf(comparison, out, context.stdout.columns || USUAL_COLUMNS));
-    return exitCodes[comparison.verdict];
+    return session.signal.aborted && comparison.verdict === 'unknown' ? exits.interrupted : exitCodes[comparison.verdict];
   });
 }

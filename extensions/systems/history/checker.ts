@@ -49,6 +49,13 @@ export interface CostProof {
   readonly sentence?: string;
 }
 
+/** A row of the table. */
+export interface RowName {
+  /** Occurrences are gathered and compared by this, so it must stay when the words change. */
+  readonly id: string;
+  readonly happened: string;
+}
+
 /** What else is known of an occurrence. */
 export interface AboutIncident {
   /** The name under which a budget knows its fault. */
@@ -112,7 +119,7 @@ export interface CheckContext {
   /** Adds the current event to the timeline, in the lane of a node, of `client` or of `store`. */
   note(lane: string, text: string): void;
   /** Adds one occurrence to a row of the table with which the report begins. It counts whether or not the scenario passes. */
-  incident(happened: string, costs: readonly Cost<CostProof>[], about?: AboutIncident): void;
+  incident(row: RowName, costs: readonly Cost<CostProof>[], about?: AboutIncident): void;
   /** Says what became of a fault at one request. */
   cell(cell: GridCell): void;
 }

@@ -8,7 +8,7 @@ import {
   type Incident,
 } from '../../../engine/search/index.ts';
 import { grouped } from '../../../model/util/lists.ts';
-import type { AboutIncident, CheckContext, Checker, CostProof, Follower, View, Violation } from './checker.ts';
+import type { AboutIncident, CheckContext, Checker, CostProof, Follower, RowName, View, Violation } from './checker.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 /** An entry of the timeline. */
@@ -230,9 +230,9 @@ export class Checking implements CheckContext {
     this.#seen.events.push({ atMs, step: this.step, lane, text, ...(fault && { fault }) });
   }
 
-  incident(happened: string, costs: readonly Cost<CostProof>[], { fault, times = 1 }: AboutIncident = {}): void {
+  incident(row: RowName, costs: readonly Cost<CostProof>[], { fault, times = 1 }: AboutIncident = {}): void {
     const scenario = times > 0 ? this.#scenario : undefined;
-    this.#seen.incidents.push({ happened, times, ...(scenario && { scenario }), ...(fault && { fault }), costs });
+    this.#seen.incidents.push({ ...row, times, ...(scenario && { scenario }), ...(fault && { fault }), costs });
   }
 
   cell(cell: GridCell): void {

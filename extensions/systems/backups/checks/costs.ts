@@ -5,7 +5,7 @@
 
 import type { Cost } from '../../../../engine/search/index.ts';
 import { counted } from '../../../../model/util/words.ts';
-import type { Checker, CostProof } from '../../history/checker.ts';
+import type { Checker, CostProof, RowName } from '../../history/checker.ts';
 import type { RequestFault } from '../driver.ts';
 import { type FaultyRestore, observed, waits } from '../observations.ts';
 import { sourceWords } from '../stepWords.ts';
@@ -36,6 +36,8 @@ const ofSteps = new Map([
   ['loseMachine', 'the machine was lost'],
 ]);
 
+const FAULTY_RESTORE = { id: 'restore', happened: 'a restore met an error or a full disk' };
+
 const cost = (column: string, text: string, harm: number, lines: readonly number[]): Cost<CostProof> => ({
   column,
   text,
@@ -43,13 +45,28 @@ const cost = (column: string, text: string, harm: number, lines: readonly number
   evidence: { lines },
 });
 
-function happenedIn({ latest, denying, hasVariedData }: Runs): string {
+/** Errors of the store share their row, whether or not its retries get one too. */
+function rowAt(fault: RequestFault): RowName {
+  return { id: fault === 'refuse-retries' ? 'refuse' : fault, happened: atRequests[fault] };
+}
+
+function rowOf({ latest, denying, hasVariedData }: Runs): RowName {
   const { disturbance, hit, crash, wasDenied, wasSpared } = latest;
-  if (disturbance?.do === 'interrupt' && (crash ? crash.states > 0 : hit)) return atRequests[disturbance.fault];
-  if (hit) return atRequests.kill;
-  if (disturbance?.do === 'breakSource' && !wasSpared) return sourceWords[disturbance.fault];
-  const denied = wasDenied ? `the store refused ${denying.has('put') ? 'uploads' : 'deletions'}` : undefined;
-  return ofSteps.get(disturbance?.do ?? '') ?? denied ?? (hasVariedData ? 'no fault, with varied data' : 'no fault');
+  if (disturbance?.do === 'interrupt' && (crash ? crash.states > 0 : hit)) return rowAt(disturbance.fault);
+  if (hit) return rowAt('kill');
+  if (disturbance?.do === 'breakSource' && !wasSpared)
+    return { id: `source/${disturbance.fault}`, happened: sourceWords[disturbance.fault] };
+  const ofStep = ofSteps.get(disturbance?.do ?? '');
+  if (disturbance && ofStep) return { id: disturbance.do, happened: ofStep };
+  if (wasDenied && denying.has('put')) return { id: 'deny/put', happened: 'the store refused uploads' };
+  if (wasDenied) return { id: 'deny/delete', happened: 'the store refused deletions' };
+  return hasVariedData
+    ? { id: 'varied-data', happened: 'no fault, with varied data' }
+    : { id: 'none', happened: 'no fault' };
+}
+
+function unpromised({ id, happened }: RowName): RowName {
+  return { id: `${id}/not-promised`, happened: `${happened} (not promised)` };
 }
 
 function otherHarm({ damaged, hasLost, hasLostNewest }: Repository): readonly [text: string, harm: number] {
@@ -80,21 +97,21 @@ export const costs: Checker = (context) => {
     if (version === undefined) return;
     const lines = [began, line];
     const restore = observed.restore.in(event);
-    if (restore) context.incident('a restore met an error or a full disk', costsOfRestore(restore, line));
+    if (restore) context.incident(FAULTY_RESTORE, costsOfRestore(restore, line));
     if (runs.isExcused) {
       const lacks = repository.hasLatest
         ? cost(NOT_RESTORED, 'nothing', 0, lines)
         : cost(NOT_RESTORED, 'the data', 1, lines);
-      if (observed.listing.in(event)) context.incident(`${happenedIn(runs)} (not promised)`, [lacks]);
+      if (observed.listing.in(event)) context.incident(unpromised(rowOf(runs)), [lacks]);
       return;
     }
     if (event.type === 'waited' && event.for === waits.listing && event.isLate && saved.size > 0)
-      context.incident(happenedIn(runs), [cost(NIGHTS_LOST, 'all', ALL, lines)]);
+      context.incident(rowOf(runs), [cost(NIGHTS_LOST, 'all', ALL, lines)]);
     if (!observed.listing.in(event)?.isAtRest) return;
     const isEmpty = disturbance?.do === 'breakSource' && disturbance.fault === 'empty';
     if (repository.hasLatest || (success !== undefined && !isEmpty)) saved.add(version);
     const sorts = [...new Set(repository.offered.flatMap(({ notRestored = [] }) => notRestored))];
-    context.incident(happenedIn(runs), [
+    context.incident(rowOf(runs), [
       nightsLost(lines),
       cost(OTHER_HARM, ...otherHarm(repository), lines),
       ...(runs.hasVariedData && !disturbance

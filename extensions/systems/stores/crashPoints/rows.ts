@@ -8,6 +8,9 @@ import { isNote, type Outcome, propertyOf, type Trial } from './observations.ts'
 
 type Cell = Omit<Cost<CostProof>, 'column' | 'evidence'>;
 
+const FAILED_CALL = { id: 'failed-call', happened: 'a write or sync failed' };
+const CRASH_POINT = { id: 'crash-point', happened: 'a crash hit a file operation' };
+
 /** More than any time in milliseconds. */
 const NEVER = 1e10;
 
@@ -40,7 +43,7 @@ export function addToRow(context: CheckContext, trial: Trial, line: number, mayL
   const recovery = recoveryCell(trial.outcome);
   // A store that conforms may have such a row, which then says why that is no violation.
   const excuse = broken === undefined || context.isChecked(broken) ? '' : ` (${broken} is not checked)`;
-  context.incident(trial.hasFailedCall ? 'a write or sync failed' : 'a crash hit a file operation', [
+  context.incident(trial.hasFailedCall ? FAILED_CALL : CRASH_POINT, [
     { column: WRITES_LOST, ...lostCell(trial.outcome, mayLose), evidence },
     { column: 'back to normal', ...recovery, text: recovery.text + excuse, evidence },
   ]);

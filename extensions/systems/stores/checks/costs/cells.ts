@@ -32,6 +32,11 @@ export const columns = {
 /** More than any time in milliseconds. What does not end by itself is worse than what takes long. */
 export const UNBOUNDED = 1e9;
 
+/** Tells the sort of a result from its time: a full copy, an operator and an endless stall each add an eighth or more of that. */
+export function gravityOf({ harm }: Cell): number {
+  return Math.floor(harm / (UNBOUNDED / 8));
+}
+
 /** The harm of cells without a figure. A loss that is unknown ranks between no loss and the loss of one write. */
 export const harms = { unknownLoss: 0.5, idle: -0.5, unknown: -1, everything: 3 * UNBOUNDED } as const;
 

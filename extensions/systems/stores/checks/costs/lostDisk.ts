@@ -12,7 +12,7 @@ import type { WithoutLeader } from '../../state/survivors.ts';
 import { cell, costsOf, harms, UNBOUNDED } from './cells.ts';
 
 /** The row of a store with one node. */
-export const LOST_DISK = 'the disk was lost for good';
+export const LOST_DISK = { id: 'only-disk', happened: 'the disk was lost for good' };
 
 const property = 'DU-1';
 const kind = 'machine loss beyond the budget';
@@ -32,7 +32,8 @@ export function tellLostDisk(driver: Store, context: CheckContext, line: number)
   } else if (isLeaderless(driver) && driver.replace === undefined) {
     const unknown = cell('unknown', harms.unknown, line);
     const lost = cell('unknown: the kit cannot replace a disk', harms.unknown, line);
-    context.incident('one node lost its disk', costsOf({ lost, stalled: unknown, back: unknown }), how);
+    const row = { id: 'node/disk', happened: 'one node lost its disk' };
+    context.incident(row, costsOf({ lost, stalled: unknown, back: unknown }), how);
   }
 }
 

@@ -4,7 +4,7 @@
  * writes stalled, and how the cluster came back to normal.
  */
 
-import type { CheckContext, Follower } from '../../../history/checker.ts';
+import type { CheckContext, Follower, RowName } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
 import { MACHINE_LOSS } from '../../driver/budget.ts';
 import { replicationOf } from '../../driver/design.ts';
@@ -29,7 +29,7 @@ import { StallBudget } from './stallBudget.ts';
 
 /** One occurrence of a row. Which bound its loss is may depend on later rounds, so it is worded when the scenario ends. */
 interface Occurrence extends Omit<Row, 'lost'> {
-  readonly title: string;
+  readonly row: RowName;
   readonly fault: string | undefined;
   /** Undefined if nothing could be read. */
   readonly losses: readonly Loss[] | undefined;
@@ -156,7 +156,7 @@ class Table {
   #close(ending: Ending, losses: readonly Loss[] | undefined, now: Moment): void {
     const episodes = this.#episodes.all;
     const [first] = episodes;
-    const title = this.#episodes.title;
+    const { row } = this.#episodes;
     const { current } = this.#stalls;
     const stalls = [...this.#stallsSeen, ...(ending === 'no service' && current ? [current] : [])];
     const hadLoad = this.#hadLoad;
@@ -167,15 +167,15 @@ class Table {
     this.#longestMs = 0;
     this.#hadLoad = false;
     if (!isNew) return;
-    const stalled = this.#stallCell(stalls, ending, title) ?? withoutStall(first, hadLoad);
-    if (title === undefined) return;
+    const stalled = this.#stallCell(stalls, ending, row?.happened) ?? withoutStall(first, hadLoad);
+    if (row === undefined) return;
     const back = this.#recovery.cellOf(episodes, ending, now, this.#lost.hasCounted);
     const isExact = ending !== 'cut short' && losses?.every(({ strike }) => strike === undefined);
     const isMeasured = this.#rounds.isUnderWay || (ending !== 'level' && this.#rounds.includes(this.context.step));
     const bound = this.#rounds.isUnderWay && ending !== 'cut short' ? undefined : isExact ? 'known' : 'at least';
     const isOwn = isMeasured || this.#episodes.fault === 'procedure';
     const usual = {
-      title,
+      row,
       fault: this.#episodes.fault,
       losses,
       stalled,
@@ -241,13 +241,14 @@ class Table {
     if (isCutShort && occurrences.length === 0 && this.#rounds.isPlanned && this.#scenario !== undefined) {
       const unknown = cell('unknown', harms.unknown, now.line);
       const lost = cell('unknown: the scenario ended before its fault', harms.unknown, now.line);
-      context.incident(this.#scenario, costsOf({ lost, stalled: unknown, back: unknown }));
+      const row = { id: `scenario/${this.#scenario}`, happened: this.#scenario };
+      context.incident(row, costsOf({ lost, stalled: unknown, back: unknown }));
     }
     if (this.#rounds.isPlanned) context.suspect(...beyondBudgetOfOneNode(driver, context));
     tellLostDisk(driver, context, now.line);
   }
 
-  #tell({ title, fault, losses, bound, isOwn, ending, stalled, back, lines }: Occurrence): void {
+  #tell({ row, fault, losses, bound, isOwn, ending, stalled, back, lines }: Occurrence): void {
     // A scenario that only happened to have this fault, and has shown nothing yet, must not blot out those that have.
     if (ending === 'cut short' && losses === undefined && !isOwn) return;
     const reason = ending === 'cut short' ? 'the scenario ended first' : 'nothing can be read';
@@ -256,7 +257,7 @@ class Table {
     const lost = gone
       ? lossCell(gone, bound ?? this.#rounds.bound, ...lines)
       : cell(`unknown: ${reason}`, harms.unknownLoss, ...lines);
-    this.context.incident(title, costsOf({ lost, stalled, back }), { fault });
+    this.context.incident(row, costsOf({ lost, stalled, back }), { fault });
   }
 }
 
