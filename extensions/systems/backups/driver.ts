@@ -106,6 +106,8 @@ export interface DiskCrash {
   readonly states: number;
   /** What was lost, or why the run could not be recorded. */
   readonly text: string;
+  /** Whether the job has turned out to keep its backups on no disk whose power could fail. */
+  readonly hasNoDisk?: boolean;
 }
 
 /** Which snapshots a job promises to keep. Those by days, weeks and months need the clock of a job file. */
@@ -202,6 +204,8 @@ export interface ComparedSnapshot extends Snapshot {
   readonly notRestored?: readonly DataSort[];
   /** It lay on the disk of the database that it has saved, and was lost with that disk. */
   readonly isOnSourceDisk?: boolean;
+  /** Nothing shows that the job has seen the kit's days pass, so it may take all its backups for those of one day. */
+  readonly isUndated?: boolean;
   /** Set where the restore has followed the loss of the database's disk. */
   readonly recovery?: Recovery;
 }

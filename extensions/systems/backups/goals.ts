@@ -42,6 +42,7 @@ export const situations = {
   source: 'the source was compared after a run',
   expiry:
     'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: faked` or `clock: real`)',
+  lastDay: 'a backup was still there on its last day, and older ones had expired',
   multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
   nights: `${NIGHTS} snapshots were finished`,
   digit: 'the ids had a counter, and it gained a digit',

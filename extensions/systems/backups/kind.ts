@@ -21,17 +21,33 @@ const omissions = new Map([
   ['leftovers', 'the clean-up of remains that belong to no listed snapshot'],
 ]);
 
-function notTried(driver: Backups): readonly string[] {
-  const { renewSource, overlaps, faults, storesFiles, without = {} } = driver;
+/** These leave out no fault: each is data that the job does not promise, or a check that needs a further command. */
+const withoutFault: readonly string[] = [...omissibleSorts, 'leftovers'];
+
+function leftOut({ without = {} }: Backups, isWanted: (name: string) => boolean): readonly string[] {
+  return Object.entries(without)
+    .filter(([name]) => isWanted(name))
+    .map(([name, why]) => `${omissions.get(name) ?? `the fault "${name}"`} (${why})`);
+}
+
+function skipped(driver: Backups): readonly string[] {
   return [
     !isIntercepted(driver) &&
       'failed reads, lost answers, kills, overlaps and short pages (they need backup() and s3Proxy)',
+    driver.overlaps === false && 'overlapping runs (declared impossible)',
+    ...leftOut(driver, (name) => !withoutFault.includes(name)),
+  ].flatMap((each) => each || []);
+}
+
+function notTried(driver: Backups): readonly string[] {
+  const { renewSource, faults, storesFiles } = driver;
+  return [
+    ...skipped(driver),
     !renewSource && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
     daysToExpiry(driver) > 0 &&
       !storesFiles &&
       'failing only a HEAD after a listing, which can mix up two clocks (try it with `clock: real`)',
-    overlaps === false && 'overlapping runs (declared impossible)',
-    ...Object.entries(without).map(([name, why]) => `${omissions.get(name) ?? `the fault "${name}"`} (${why})`),
+    ...leftOut(driver, (name) => withoutFault.includes(name)),
     !faults && 'a source that is empty or changes during a run, and a full local disk',
     'damage to stored backups',
   ].flatMap((each) => each || []);
@@ -100,5 +116,6 @@ export const backups: Kind<Backups, BackupStep> = {
   milder,
   describe: describeStep,
   notTried,
+  skipped,
   attach: (driver, run) => new BackupSession(driver, run),
 };

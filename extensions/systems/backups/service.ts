@@ -6,6 +6,7 @@
 import type { FixedGoal } from '../scenarios/check.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { checks, nightsLost } from './checks/index.ts';
+import { lastDay } from './checks/lastDay.ts';
 import { lostDisk } from './checks/lostDisk.ts';
 import type { Backups } from './driver.ts';
 import { situations } from './goals.ts';
@@ -23,6 +24,20 @@ function goal(name: string, situation: string, step: BackupStep): Goal {
   const isInterrupted = step.do === 'interrupt' && step.fault !== 'full-disk';
   const properties = PROMISES.filter((id) => id !== 'SN-1' || isInterrupted);
   return { properties, situation, scenarios: [{ name, steps: [step] }] };
+}
+
+/** Whether `keepDays` promises more than `keep` does for a job that runs each night. */
+const keepsByAge = ({ keep, keepDays = 0 }: Backups): boolean => keepDays > keep;
+
+/** The first run shows that the job deletes by age at all. Its backup then gets old, while `keep` newer ones are made. */
+function lastDayGoal({ keep, keepDays = 0 }: Backups): Goal {
+  const steps: readonly BackupStep[] = [
+    { do: 'backup' },
+    ...(keep > 1 ? [{ do: 'backup', times: keep - 1, days: 1 } as const] : []),
+    { do: 'backup', days: keepDays - keep },
+  ];
+  const scenarios = [{ name: 'a backup stays for keepDays', steps }];
+  return { properties: ['SN-2'], situation: situations.lastDay, scenarios };
 }
 
 /** Each name has the word "backup", by which `--scenario` tells it from the scenarios of the database. */
@@ -55,15 +70,24 @@ function goalsOf(driver: Backups): readonly Goal[] {
       like: END,
       at: 1,
     }),
+    ...(keepsByAge(driver) ? [lastDayGoal(driver)] : []),
   ];
   return all.filter(({ scenarios }) => scenarios.every(({ steps }) => steps.every((step) => isOffered(step, driver))));
 }
 
-function notTried({ keepDays, without = {} }: Backups): readonly string[] {
+function skipped(driver: Backups): readonly string[] {
+  const { keepDays, without = {} } = driver;
   return [
     ...Object.entries(without).map(([name, why]) => `the fault "${name}" of the backup (${why})`),
-    ...(keepDays === undefined ? ['backups that are old enough to expire (add keepDays to backup)'] : []),
-    'a moved clock, and so the clean-up of old backups (containers share the clock of their machine)',
+    ...(keepDays === undefined || keepsByAge(driver) ? [] : ['keepDays (it is no greater than keep)']),
+  ];
+}
+
+function notTried(driver: Backups): readonly string[] {
+  return [
+    ...skipped(driver),
+    ...(driver.keepDays === undefined ? ['backups that are old enough to expire (add keepDays to backup)'] : []),
+    'a moved clock, and so whether old backups are ever deleted (containers share the clock of their machine)',
     'faults at each file operation of the backup, overlapping runs, and varied data (they need a job file)',
   ];
 }
@@ -77,8 +101,10 @@ export const serviceBackups: Kind<Backups, BackupStep> = {
       .filter((check) => check !== nightsLost && check.properties.every(({ id }) => PROMISES.includes(id)))
       .map(({ exemption: _, ...check }) => check),
     { properties: [], checker: () => lostDisk },
+    { properties: [], checker: () => lastDay },
   ],
   runs: 0,
   goals: goalsOf,
   notTried,
+  skipped,
 };

@@ -67,7 +67,7 @@ export class BackupSession implements Session<BackupStep> {
     this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
       case 'backup':
-        return this.#repeat(step.times);
+        return this.#repeat(step.times, undefined, step.days);
       case 'breakSource':
       case 'shortPages':
         return this.#repeat(step.times, step);
@@ -196,9 +196,9 @@ export class BackupSession implements Session<BackupStep> {
     await this.#recover();
   }
 
-  async #repeat(times = 1, disturbance?: Disturbance): Promise<void> {
+  async #repeat(times = 1, disturbance?: Disturbance, days?: number): Promise<void> {
     for (let runs = 0; runs < times; runs += 1)
-      await (disturbance || this.#store.isFaulty ? this.#job.runOnce(disturbance) : this.#recover());
+      await (disturbance || this.#store.isFaulty ? this.#job.runOnce(disturbance) : this.#recover(days));
   }
 
   /** Runs the job without faults until it has made a snapshot and cleaned up. */

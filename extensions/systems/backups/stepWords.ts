@@ -55,7 +55,7 @@ export function describeStep(step: BackupStep): string {
   const run = `run the backup job${'times' in step && step.times !== 1 ? ` ${step.times} times` : ''}`;
   switch (step.do) {
     case 'backup':
-      return run;
+      return step.days === undefined ? run : `${run}, after ${counted(step.days, 'day')}`;
     case 'interrupt':
       return `${run}, and ${actions[step.fault](pointWords(step))}`;
     case 'interruptAfter':

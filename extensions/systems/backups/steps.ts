@@ -60,7 +60,7 @@ export type FirstFault = RequestFault | SourceFault | 'outage';
 export type BackupStep =
   | Denial
   | Disturbance
-  | { readonly do: 'backup'; readonly times?: number }
+  | { readonly do: 'backup'; readonly times?: number; readonly days?: number }
   | { readonly do: 'nights'; readonly until: number }
   | { readonly do: 'calendar' }
   | { readonly do: 'neighbour' }
@@ -83,9 +83,10 @@ const request = oneOf(storeRequests);
 const fault = oneOf(requestFaults);
 const positive = between(1, 100_000);
 const times = optional('How many runs; 1 when absent.', positive);
+const days = optional('How many days pass before each run without a fault.', between(1, 800));
 
 export const stepSchema = tagged<BackupStep, 'do'>('do', {
-  backup: ['Runs the job, or waits for its next run.', { times }],
+  backup: ['Runs the job, or waits for its next run.', { times, days }],
   deny: ['The store refuses all such requests.', { request }],
   allow: ['The store accepts such requests again.', { request }],
   denySome: [

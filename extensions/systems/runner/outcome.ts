@@ -143,6 +143,8 @@ export function milderThan(kind: AnyKind, given: SystemScenario, failure: System
 
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
 export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried }: Plan) {
+  const skipped = kind.skipped?.(offered) ?? [];
+  const ofKind = (kind.notTried?.(offered) ?? []).filter((line) => !skipped.includes(line));
   return {
     notChecked: omitted.map(
       ({ status, reason, ...property }): UncheckedProperty => ({
@@ -152,7 +154,7 @@ export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried
     ),
     notSelected,
     notTried,
-    usualLimits: [...(kind.notTried?.(offered) ?? []), ...notTried.filter((line) => line.includes(ONLY_ONE_NODE))],
+    usualLimits: [...ofKind, ...notTried.filter((line) => line.includes(ONLY_ONE_NODE))],
     isLibrary: isLibrary(offered),
     notes: offered.notes?.map(redact),
     faults: offeredBy(offered, kind.faults ?? []).map(

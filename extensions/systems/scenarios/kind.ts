@@ -103,6 +103,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   describe(step: S): string;
   /** What no scenario tries on this driver, each with its reason or remedy. */
   notTried?(driver: Driver): readonly string[];
+  /** Those of these lines that name a fault or a promise which another driver would get. The first screen shows them. */
+  skipped?(driver: Driver): readonly string[];
   attach(driver: Driver, run: Run): Session<S>;
 }
 

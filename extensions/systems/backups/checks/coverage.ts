@@ -37,6 +37,8 @@ class Coverage {
     if (observed.restore.in(event)) context.saw(situations.restore);
     const notInjected = observed.notInjected.in(event);
     if (notInjected) context.failedToInject(notInjected);
+    const crash = observed.crash.in(event);
+    if (crash?.hasNoDisk) context.cannotCheck(crash.text);
     if (refusals) this.#refused(refusals);
     if (listing) this.#listed(line);
     if (listing?.isAtRest) this.#ran();

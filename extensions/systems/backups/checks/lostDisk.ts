@@ -16,8 +16,11 @@ import { Runs } from './runs.ts';
 
 function withoutBackup(damaged: ComparedSnapshot | undefined, lines: readonly number[]): Row {
   const why = damaged?.isOnSourceDisk ? 'the backups lie on that disk' : 'no backup restores';
+  const lost = damaged?.isIncomplete
+    ? cell('unknown: the restored database differs from the saved one', harms.unknownLoss, ...lines)
+    : cell(`everything: ${why}`, harms.everything, ...lines);
   return {
-    lost: cell(`everything: ${why}`, harms.everything, ...lines),
+    lost,
     stalled: cell('until it is set up again', UNBOUNDED, ...lines),
     back: cell('needs another backup', UNBOUNDED, ...lines),
   };

@@ -19,6 +19,7 @@ interface Finished {
   readonly line: number;
   /** The version of its source, or else that line. Of two with one rank, either counts as newer. */
   readonly rank: number;
+  readonly isUndated: boolean;
 }
 
 /** Where the content is known it tells snapshots apart, since a job may rename them or use an id again. */
@@ -175,6 +176,11 @@ export class Repository implements View {
     return ranks.some((rank) => isExpired(rank, newest));
   }
 
+  /** Whether the last listing has a snapshot that the job must keep for only one more day. */
+  get hasOneOnLastDay(): boolean {
+    return this.restorable.some((each) => !each.isUndated && this.#ageOf(this.#rankOf(each)) === this.retention.days - 1);
+  }
+
   /** The last listing in words. */
   get contents(): string {
     return contentsOf(this.#last);
@@ -188,7 +194,7 @@ export class Repository implements View {
   #add(snapshot: ComparedSnapshot): void {
     const { line } = this;
     if (this.#finished.has(identityOf(snapshot))) return;
-    const finished = { id: snapshot.id, line, rank: snapshot.version ?? line };
+    const finished = { id: snapshot.id, line, rank: snapshot.version ?? line, isUndated: snapshot.isUndated === true };
     for (const known of [this.#finished, this.#owed]) known.set(identityOf(snapshot), finished);
     this.ids.push(snapshot.id);
     this.grownAt = line;
@@ -207,7 +213,7 @@ export class Repository implements View {
     return [...this.#owed].filter(([identity]) => !present.has(identity));
   }
 
-  #whyOwed({ rank }: Finished): string | undefined {
+  #whyOwed({ rank, isUndated }: Finished): string | undefined {
     const { keep, keepsAll, days, tiers } = this.retention;
     if (keepsAll) return 'although the job is declared never to delete';
     const newer = this.restorable.filter((each) => this.#rankOf(each) >= rank);
@@ -215,7 +221,7 @@ export class Repository implements View {
     if (newer.length < keep) return shortage;
     if (withoutCopies(newer, this.#disturbed).length < keep) return `${shortage} (copies count once)`;
     // A job that sees no day pass takes all its backups for those of one day.
-    if (!this.#seesDaysPass) return undefined;
+    if (!this.#seesDaysPass || isUndated) return undefined;
     if (this.#ageOf(rank) < days) return `before it was ${counted(days, 'day')} old`;
     return tiers.flatMap((tier) => this.#whyTierNeeds(rank, tier) ?? [])[0];
   }

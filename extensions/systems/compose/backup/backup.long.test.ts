@@ -20,6 +20,7 @@ interface Variant {
   readonly run: string;
   readonly list?: string;
   readonly restore?: string;
+  readonly keepDays?: number;
 }
 
 /** Checks a backup in one scenario. Gives the findings or else the verdict, and the loss in the table. */
@@ -51,7 +52,7 @@ async function outcomeOf({ volumes = ['./backups:/backups'], environment, ...key
 }
 
 const archive = { volumes: ['./backups:/backups', 'data:/data:ro'], restore: 'cp -a /backups/$SNAPSHOT/. /data' };
-const table = (name: string) => `pg_dump -t tabletproof_${name}`;
+const expiring = (age: string) => ({ run: `${SOUND} && find /backups -type f ${age} -delete`, keepDays: 7 });
 
 describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1' && isWhole)('a backup service', { timeout: 300_000 }, () => {
   test.each<[string, Variant, string, RegExp]>([
@@ -63,13 +64,27 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1' && isWhole)('a backup
     ],
     [
       'that dumps one table after the other',
-      { run: `{ ${table('ids')}; ${table('rows')}; } >${NAME}` },
+      { run: `{ pg_dump -T tabletproof_rows; pg_dump -t tabletproof_rows; } >${NAME}` },
       'a backup is taken',
       /the copy is not consistent/,
     ],
     ['that deletes first', { run: `rm -f /backups/*; ${SOUND}` }, 'backup job is killed', /gives up a backup before/],
     ['that writes under the final name', { run: `pg_dump >${NAME}` }, 'backup job is killed', /has its name before/],
     ['that never syncs', { run: `pg_dump >${NAME}` }, 'power fails after a backup', /does not sync/],
+    [
+      "that never syncs, and has AWS' key",
+      { run: `pg_dump >${NAME}`, environment: { AWS_ACCESS_KEY_ID: 'example-key' } },
+      'power fails after a backup',
+      /does not sync/,
+    ],
+    [
+      'that saves no key or index',
+      { run: `pg_dump --section=pre-data --section=data >${NAME}` },
+      'a backup is taken',
+      /differs from its source|cannot be restored/,
+    ],
+    ['that keeps seven days', expiring('-mtime +6'), 'backup stays', /^conforms/],
+    ['that keeps seven minutes', expiring('-mmin +7'), 'backup stays', /lost too early/],
     ['that hides a full disk', { run: `${SOUND}; true` }, "backup's disk is full", /success without a backup/],
     [
       'that saves another database',

@@ -7,8 +7,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { durations } from '../../../host/durations.ts';
 import { JobError } from '../../backups/job/errors.ts';
+import type { Query } from '../../backups/job/sources/dialect.ts';
 import type { Client, Operations } from '../../clients/client.ts';
 import { postgres } from '../../clients/postgres.ts';
+import type { SqlClient } from '../../clients/sql.ts';
 import { openClient, type Roles } from '../clients.ts';
 import type { Disks } from '../disks.ts';
 import type { Stack } from '../stack.ts';
@@ -18,6 +20,8 @@ const SAVE = 'rm -rf /images/$2; mkdir -p /images/$2; cp -a $1/. /images/$2';
 /** The folder itself keeps its owner, as a new volume gets that from the image. */
 const EMPTY = 'find $1 -mindepth 1 -delete';
 const LOAD = `${EMPTY}; cp -a /images/$2/. $1; sync --file-system $1`;
+
+const speaksSql = (client: Client): client is SqlClient => 'query' in client;
 
 /** The disks that a restore changes. */
 export interface RestoreDisks {
@@ -98,6 +102,13 @@ export class Database {
     this.#operations = await this.#await((client) => client.prepare(durations.composeBackup.pollMs));
     return this.#operations;
   }
+
+  /** Runs a statement on the server that was last started. */
+  readonly query: Query = async (statement) => {
+    const client = this.#client;
+    if (client === undefined || !speaksSql(client)) throw new RangeError('no SQL server is connected');
+    return client.query(this.layout.node, statement);
+  };
 
   /** Has PostgreSQL write its changes to its files and drop its older log, as it does every few minutes. */
   async checkpoint(): Promise<void> {

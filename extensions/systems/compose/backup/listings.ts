@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { sumOf } from '../../../../model/util/lists.ts';
 import type { ComparedSnapshot } from '../../backups/driver.ts';
-import { hasRealTime } from '../../backups/job/clock.ts';
+import { hasDateOf, hasRealTime } from '../../backups/job/clock.ts';
 import { type Restored, Restores } from '../../backups/job/restores.ts';
 import type { Comparison } from '../../backups/job/sources/source.ts';
 import { databaseOf, FOR_A_REMOTE, remoteProgramOf } from '../file/destinations.ts';
@@ -18,6 +18,9 @@ import { SAMPLE_BYTES } from './sample.ts';
 import { type Contents, contentsOf } from './volumes.ts';
 
 const MOST_SNAPSHOTS = 200;
+const DAY_MS = 86_400_000;
+/** So many differences of the structure are named. */
+const MOST_NAMED = 3;
 /** Nothing, compressed. The dump of any database is larger. */
 const EMPTY_BYTES = 64;
 /** How programs say that a pattern or a folder has no files. */
@@ -80,7 +83,15 @@ export class Listings {
       volumes.noteFirstBackup(written);
       this.#hasWorked = true;
     }
-    return snapshots;
+    return snapshots.map((snapshot) => (this.#isDated(snapshot) ? snapshot : { ...snapshot, isUndated: true }));
+  }
+
+  /** Whether a backup has the kit's day in its name and in the times of its files, so that the job can tell its age. */
+  #isDated({ id, version }: ComparedSnapshot): boolean {
+    const isAged = ownFiles(id, this.#now).some((path) => this.parts.volumes.isAged(path));
+    if (version === undefined || !isAged) return false;
+    // The job may be in another time zone.
+    return [version - 1, version, version + 1].some((day) => hasDateOf(id, Date.now() + day * DAY_MS));
   }
 
   #notice(changed: readonly string[]): void {
@@ -184,7 +195,7 @@ export class Listings {
   }
 
   async #restored(id: string): Promise<Comparison> {
-    const { layout, database, commands, sample, bucket } = this.parts;
+    const { layout, database, commands, sample, structure, bucket } = this.parts;
     await database.lose();
     const beganMs = performance.now();
     if (!layout.isOffline) await database.startEmpty();
@@ -197,6 +208,12 @@ export class Listings {
       const ms = Math.round(performance.now() - beganMs);
       const { lostWrites, ...result } = await sample.compare(operations);
       if (lostWrites === undefined) return { ...result, problem: `${result.problem}${this.#hint(result, output)}` };
+      const lacking = await structure.differences();
+      if (lacking.length > 0) {
+        const more = lacking.length > MOST_NAMED ? `, and ${lacking.length - MOST_NAMED} more` : '';
+        const problem = `in the restored database, ${lacking.slice(0, MOST_NAMED).join(', ')}${more}`;
+        return { ...result, restorable: false, isIncomplete: true, problem };
+      }
       const megabytes = operations.readValue ? Math.round(SAMPLE_BYTES / 1e6) : 0;
       return { ...result, recovery: { ms, megabytes, lostWrites, replaysLog: false } };
     } catch (error) {

@@ -99,6 +99,8 @@ export class Nights {
 
   readonly crashDisk = async (): Promise<DiskCrash> => {
     const { database, volumes } = this.parts;
+    // Variables only tell where backups may go. The first run has shown where they do.
+    if (!volumes.isFolderUsed) return { states: 0, hasNoDisk: true, text: 'the backups go to a bucket' };
     this.listings.isDisturbed = true;
     const isCut = await volumes.cutPower(() => database.kill());
     const text = 'the power failed after the run, and the disk for backups lost the data that was not synced';

@@ -25,20 +25,19 @@ import { Listings } from './listings.ts';
 import { Nights } from './nights.ts';
 import type { Parts } from './parts.ts';
 import { Sample, SPARE_ID } from './sample.ts';
+import { Structure } from './structure.ts';
 import { Volumes } from './volumes.ts';
 
 const USUAL_COPIES = 3;
 
 /** The faults that the engine, the store or the block leave out, with the reasons. */
 function faultsLeftOut({ obstacles }: Blueprint, layout: Layout): Readonly<Record<string, string>> {
-  const { backup, cluster, readsFiles, usesKitBucket, bucketServices } = layout;
+  const { backup, cluster, readsFiles } = layout;
   const noHold = readsFiles ? obstacles.loopDevices : obstacles.firewall;
-  const hasBucket = usesKitBucket || bucketServices.length > 0;
   const declared = Object.entries({ ...cluster.block.notPromised, ...backup.notPromised });
   return {
     ...(noHold && { dying: noHold, kill: noHold }),
     ...(obstacles.loopDevices && { 'full-disk': obstacles.loopDevices, power: obstacles.loopDevices }),
-    ...(hasBucket && { power: 'the backups go to a bucket' }),
     ...Object.fromEntries(declared.filter(([name]) => backupFaults.some((fault) => fault === name))),
   };
 }
@@ -47,9 +46,8 @@ function notesOn({ backup, node, isOffline, usesKitBucket }: Layout): readonly s
   const how = isOffline ? `onto the empty disk of ${node}, which was started afterwards` : `into a new, empty ${node}`;
   return [
     `The backups of ${backup.service} were restored ${how} (see offline under backup). Nothing but that database was compared.`,
-    usesKitBucket
-      ? "The kit's own bucket stood in for the one that the variables name."
-      : 'The backups were taken to outlive the disk of the database. On the same machine, they may not.',
+    'The backups were taken to outlive the disk of the database. On the same machine, they may not.',
+    ...(usesKitBucket ? ["The kit's own bucket stood in for any that the variables name."] : []),
   ];
 }
 
@@ -95,6 +93,7 @@ async function startParts(blueprint: Blueprint, layout: Layout, settleMs: number
     commands: new BackupCommands(stack, layout),
     database,
     sample: new Sample(),
+    structure: new Structure(layout.cluster.protocol.name, database.query),
     volumes,
     bucket,
   };
@@ -110,6 +109,7 @@ async function openCopy(blueprint: Blueprint, layout: Layout, isFirst: boolean):
     await database.expectLosable();
     await database.live();
   }
+  await parts.structure.create();
   const { failure } = await commands.attempt('setup');
   if (failure !== undefined) throw commands.mistake(failure);
   const listings = new Listings(parts);

@@ -6,6 +6,7 @@ import type { BackupCommands } from './commands.ts';
 import type { Database } from './database.ts';
 import type { Layout } from './layout.ts';
 import type { Sample } from './sample.ts';
+import type { Structure } from './structure.ts';
 import { type Contents, contentsOf, type Volumes } from './volumes.ts';
 
 /** What the runs of the job and the restores of its backups share. */
@@ -15,6 +16,7 @@ export interface Parts {
   readonly commands: BackupCommands;
   readonly database: Database;
   readonly sample: Sample;
+  readonly structure: Structure;
   readonly volumes: Volumes;
   readonly bucket: KitBucket | undefined;
 }

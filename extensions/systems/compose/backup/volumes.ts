@@ -61,6 +61,8 @@ function scriptsIn(folder: string, depth = MOST.depth): readonly (readonly [path
     });
 }
 
+const ownersOf = (disks: readonly Disk[]): readonly string[] => [...new Set(disks.map(({ node }) => node))];
+
 /** The disks of one copy. */
 export class Volumes {
   /** Those that hold the data of the database. */
@@ -100,9 +102,14 @@ export class Volumes {
     this.archives = stack.disks.only(this.#stores.filter((disk) => isMountedBy(disk, node)));
   }
 
-  /** Whether the first backup has gone to a disk. */
-  get isUsed(): boolean {
-    return this.#used.length > 0;
+  /** Whether the first backup has gone to a folder, and not only to an object store. */
+  get isFolderUsed(): boolean {
+    return this.#foldersAmong(this.#used).length > 0;
+  }
+
+  /** Whether a stored file gets older when days pass. */
+  isAged(path: string): boolean {
+    return this.#foldersAmong(this.#stores).some(({ volume }) => path.includes(`/${volume}/`));
   }
 
   /** Gives each disk the scripts and settings of the host's folder that it replaces. */
@@ -128,19 +135,18 @@ export class Volumes {
 
   /** Lets days pass: the files get older, and all that was written reaches the disk. An object store keeps its own times. */
   async age(days: number): Promise<void> {
-    const folders = this.#stores.filter(({ node }) => !this.layout.bucketServices.includes(node));
-    await this.stack.disks.only(folders).runOnEach(AGE, `${days * 86_400}`);
+    await this.stack.disks.only(this.#foldersAmong(this.#stores)).runOnEach(AGE, `${days * 86_400}`);
     await this.stores.runOnEach('sync --file-system $1');
   }
 
   /** Takes all room, and says whether a write then failed for that reason. */
   async fill(): Promise<boolean> {
     const disks = this.stack.disks.only(this.#used);
-    return (await Promise.all(this.#owners.map((owner) => disks.fill(owner)))).every(Boolean);
+    return (await Promise.all(ownersOf(this.#used).map((owner) => disks.fill(owner)))).every(Boolean);
   }
 
   async free(): Promise<void> {
-    for (const owner of this.#owners) await this.stack.disks.only(this.#used).free(owner);
+    for (const owner of ownersOf(this.#used)) await this.stack.disks.only(this.#used).free(owner);
   }
 
   /**
@@ -150,19 +156,21 @@ export class Volumes {
    * @param stopDatabase must end the server, which may have such a disk mounted.
    */
   async cutPower(stopDatabase: () => Promise<void>): Promise<boolean> {
-    const disks = this.stack.disks.only(this.#used);
-    const users = this.#used.flatMap(({ node, sharers }) => [node, ...sharers]);
+    const folders = this.#foldersAmong(this.#used);
+    const disks = this.stack.disks.only(folders);
+    const users = folders.flatMap(({ node, sharers }) => [node, ...sharers]);
     await disks.runOnEach(WRITE_WITNESS);
     if (users.includes(this.layout.node)) await stopDatabase();
     await this.stack.without(users, async () => {
       await disks.runOnEach(COMMIT_JOURNAL);
-      await disks.cutPower(this.#owners);
+      await disks.cutPower(ownersOf(folders));
     });
-    return this.isUsed && (await disks.runOnEach(READ_WITNESS)).every((text) => !text.includes('unsynced'));
+    return (await disks.runOnEach(READ_WITNESS)).every((text) => !text.includes('unsynced'));
   }
 
-  get #owners(): readonly string[] {
-    return [...new Set(this.#used.map(({ node }) => node))];
+  /** The other disks are those of an object store, which answers for them itself. */
+  #foldersAmong(disks: readonly Disk[]): readonly Disk[] {
+    return disks.filter(({ node }) => !this.layout.bucketServices.includes(node));
   }
 
   #mountOf({ node, folder }: Disk): Mount | undefined {

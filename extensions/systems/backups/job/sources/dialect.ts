@@ -31,8 +31,8 @@ export interface Dialect {
   readonly objects: Readonly<Record<DatabaseObject, readonly string[]>>;
   /** Appends a text to the column `tag` of two tables, in one transaction. */
   appending(text: string, tables: readonly [string, string]): string;
-  /** All that the database holds. */
-  items(query: Query): Promise<readonly Item[]>;
+  /** All that the database holds. A server leaves out the tables and other things whose names lack `part`. */
+  items(query: Query, part?: string): Promise<readonly Item[]>;
 }
 
 const tableOf = (name: string, columns: string, ...rows: readonly string[]): readonly string[] => [
@@ -80,6 +80,7 @@ export const identifier = (name: unknown): string => `"${String(name).replaceAll
 const backticked = (name: unknown): string => `\`${String(name).replaceAll('`', '``')}\``;
 const hexOf = (value: string): string => Buffer.from(value).toString('hex');
 const rowsOf = async (query: Query, select: string) => (await query(select)).map((row) => JSON.stringify(row));
+const namedWith = (rows: Awaited<ReturnType<Query>>, part = '') => rows.filter(({ name }) => `${name}`.includes(part));
 const appendingInTurn = (text: string, tables: readonly string[]): string =>
   tables.map((table) => `UPDATE ${table} SET tag = tag || '${text}'`).join('; ');
 
@@ -114,9 +115,9 @@ export const postgresDialect: Dialect = {
   },
   // The statements of one text are one transaction.
   appending: appendingInTurn,
-  async items(query) {
+  async items(query, part) {
     const items: Item[] = [];
-    for (const { type, space, name } of await query(POSTGRES_ITEMS)) {
+    for (const { type, space, name } of namedWith(await query(POSTGRES_ITEMS), part)) {
       const from = `${identifier(space)}.${identifier(name)}`;
       const columns = type === 'table' ? 'ROW(own.*)::text' : type === 'sequence' && 'last_value, is_called';
       items.push({
@@ -150,8 +151,12 @@ async function mysqlTable(query: Query, name: string): Promise<readonly Item[]> 
   const [shown] = await query(`SHOW CREATE TABLE ${backticked(name)}`);
   const definition = String(shown?.['Create Table']);
   const next = /^\) .*\bAUTO_INCREMENT=(\d+)/m.exec(definition)?.[1];
+  const indexes = [...definition.matchAll(/^ {2}(?:\w+ )?KEY (?:`(.+?)` )?\(/gm)].map(([, index]) =>
+    index === undefined ? `${name}_pkey` : `${index} of ${name}`,
+  );
   return [
     { type: 'table', name, rows: await mysqlRows(query, backticked(name)) },
+    ...indexes.map((index) => ({ type: 'index', name: index })),
     ...(next === undefined ? [] : [{ type: 'sequence', name: `of ${name}`, rows: [next] }]),
     ...(definition.includes(' FOREIGN KEY (') ? [{ type: 'foreign key', name: `of ${name}` }] : []),
     ...(definition.includes(' GENERATED ALWAYS AS (') ? [{ type: 'generated column', name: `of ${name}` }] : []),
@@ -178,10 +183,10 @@ export const mysqlDialect: Dialect = {
   },
   appending: (text, [one, other]) =>
     `UPDATE ${one} JOIN ${other} USING (id) SET ${one}.tag = CONCAT(${one}.tag, '${text}'), ${other}.tag = CONCAT(${other}.tag, '${text}')`,
-  async items(query) {
+  async items(query, part) {
     const items: Item[] = [];
     for (const select of MYSQL_ITEMS)
-      for (const { type, name } of await query(select))
+      for (const { type, name } of namedWith(await query(select), part))
         items.push(
           ...(type === 'table' ? await mysqlTable(query, String(name)) : [{ type: String(type), name: String(name) }]),
         );

@@ -110,9 +110,7 @@ export class VariedRows {
 
   /** How the database differs from a version. What that has not had may be the tool's own, and does not count. */
   async differences(version: number, query: Query): Promise<readonly Difference[]> {
-    const wanted = this.#versions.get(version) ?? [];
-    const found = new Map((await this.#items(query)).map((item) => [titleOf(item), item]));
-    return wanted.flatMap((item) => differenceOf(item, found.get(titleOf(item))) ?? []);
+    return differencesFrom(this.#versions.get(version) ?? [], await this.#items(query));
   }
 
   /** Rows are kept as hashes, since a sample may be large. */
@@ -122,6 +120,12 @@ export class VariedRows {
     const items = (await this.dialect.items(query)).filter((item) => !isPlain(item));
     return items.map((item) => ({ ...item, ...(item.rows && { rows: item.rows.map(hashOf) }) }));
   }
+}
+
+/** What a database lacks of the items that it should have. */
+export function differencesFrom(wanted: readonly Item[], items: readonly Item[]): readonly Difference[] {
+  const found = new Map(items.map((item) => [titleOf(item), item]));
+  return wanted.flatMap((item) => differenceOf(item, found.get(titleOf(item))) ?? []);
 }
 
 function differenceOf(wanted: Item, found: Item | undefined): Difference | undefined {

@@ -1,0 +1,37 @@
+/** The checks that only the backup service of a compose file has, on a job in memory. */
+
+import { expect, test } from 'vitest';
+import { gapsIn } from '../../../reports/cases/figures.ts';
+import { searchSystem } from '../runner/checkSystem.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
+import { memoryBackups } from '../testing/memoryBackups.ts';
+import { check, complaints } from '../testing/verdicts.ts';
+import type { Backups } from './driver.ts';
+
+const options = { scenarios: ['stays for keepDays'], shrinkExecutions: 0 };
+
+function service(...traits: Parameters<typeof memoryBackups>): Backups {
+  return { ...memoryBackups('controlled', 'keeps a week', ...traits), service: 'backup' };
+}
+
+function undated(job: Backups): Backups {
+  return { ...job, list: async () => (await job.list()).map((snapshot) => ({ ...snapshot, isUndated: true })) };
+}
+
+test('a backup must stay for keepDays', async () => {
+  const sound = await check(() => service(), options);
+  expect([sound.verdict, sound.goals.map(({ obstacle }) => obstacle)]).toEqual(['conforms', [undefined]]);
+  const hasty = await check(() => service('expires too early'), options);
+  expect(complaints(hasty)).toEqual([expect.stringContaining('before it was 7 days old')]);
+});
+
+test('a job that cannot tell the age of its backups is not accused, and its keepDays counts as not seen', async () => {
+  const { findings, goals } = await check(() => undated(service('expires too early')), options);
+  expect([findings, goals[0]?.obstacle]).toEqual([[], expect.stringContaining('not seen to follow the days')]);
+});
+
+test('the first screen names a fault that was skipped', async () => {
+  const open = () => ({ ...service(), without: { power: 'no loop devices' } });
+  const { target, result } = await inFakeTime(() => searchSystem(open, options));
+  expect(gapsIn(target, result)).toContain('the fault "power" of the backup (no loop devices)');
+});
