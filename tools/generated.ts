@@ -12,7 +12,6 @@ import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { backupJobSchema } from './schemas/backupJob.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
-import { storeComparisonFile } from './schemas/storeComparison.ts';
 import { composeSchema } from './schemas/compose.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
@@ -28,6 +27,7 @@ import { scenarioSchema } from './schemas/scenario.ts';
 import { stdioAnswerSchema } from './schemas/stdioAnswer.ts';
 import { stdioRequestSchema } from './schemas/stdioRequest.ts';
 import { storeFileSchema } from './schemas/store.ts';
+import { storeComparisonFile } from './schemas/storeComparison.ts';
 import { systemFixtureSchema } from './schemas/systemFixture.ts';
 import { watchSchema } from './schemas/watch.ts';
 

@@ -115,7 +115,11 @@ export const observed = {
   /** A fault has not struck although the machine allows it, for this reason. */
   notInjected: observation('notInjected', words, (reason) => reason),
   /** The store has been given a state that a power loss can leave. */
-  crash: observation('crash', open<DiskCrash>({ states: natural, text: words, hasNoDisk: optional(flag) }), ({ text }) => text),
+  crash: observation(
+    'crash',
+    open<DiskCrash>({ states: natural, text: words, hasNoDisk: optional(flag) }),
+    ({ text }) => text,
+  ),
   /** The keys or files that restores have deleted, before the listing that follows. */
   deletedByRestores: observation('deletedByRestores', texts, (names) => `a restore has deleted ${names.join(', ')}`),
   restore: observation(

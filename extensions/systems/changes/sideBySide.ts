@@ -92,9 +92,16 @@ function wordsForViolation(reports: Both<CaseReport>, broken: readonly string[],
   const base = reports.base.record.target;
   const { record } = reports.target;
   if (broken.length > 0)
-    return [`Violation: ${record.target} breaks ${listed(broken)}, which ${base} keeps.`, `violates: ${listed(broken)}`];
+    return [
+      `Violation: ${record.target} breaks ${listed(broken)}, which ${base} keeps.`,
+      `violates: ${listed(broken)}`,
+    ];
   const worse = incidentsIn(record).filter((row) => rows.includes(rowId(row)));
-  const [when] = cellsOf(record, worse.map((row) => ({ ...row, times: 1 })), []);
+  const [when] = cellsOf(
+    record,
+    worse.map((row) => ({ ...row, times: 1 })),
+    [],
+  );
   return [`Violation: ${record.target} does more harm than ${base} when ${when}.`, `violates: more harm when ${when}`];
 }
 
@@ -111,7 +118,11 @@ export function storeComparison(reports: Both<CaseReport>, differences: Differen
   const columns = columnsOf(sides.flatMap((side) => incidentsIn(reports[side].record)));
   const found = count === 0 ? 'no difference' : counted(count, 'difference');
   const words = {
-    violates: wordsForViolation(reports, broken, moreHarm.map(({ row }) => row)),
+    violates: wordsForViolation(
+      reports,
+      broken,
+      moreHarm.map(({ row }) => row),
+    ),
     unknown: [`No verdict on ${target} beside ${base}.`, `unknown: ${doubt}`],
     'no worse': [
       `${target} breaks no promise that ${base} keeps.`,

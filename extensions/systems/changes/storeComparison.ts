@@ -42,10 +42,7 @@ export const storeComparisonSchema: SchemaOf<StoreComparison> = open<StoreCompar
   version: exactly(1),
   base: words,
   target: words,
-  verdict: described(
-    '`violates` if `broken` or `moreHarm` has an entry.',
-    oneOf(['violates', 'no worse', 'unknown']),
-  ),
+  verdict: described('`violates` if `broken` or `moreHarm` has an entry.', oneOf(['violates', 'no worse', 'unknown'])),
   broken: described('The ids of the promises that the target breaks and the base keeps.', texts),
   moreHarm: optional(
     'The cells in which the target does more of a harm that nothing accepts, by the ids of their rows.',

@@ -11,6 +11,7 @@ import { exits } from '../../../cli/exits.ts';
 import { expectOnly, type OutputOptions } from '../../../cli/options.ts';
 import { SearchProgress } from '../../../cli/progress.ts';
 import { jsonText } from '../../../fixtures/write.ts';
+import { type Both, type Side, sides } from '../../../model/util/sides.ts';
 import type { TargetChoices } from '../../../reports/cases/kind.ts';
 import { type CaseReport, caseReport } from '../../../reports/cases/report.ts';
 import { USUAL_COLUMNS } from '../../../reports/cases/terminal.ts';
@@ -24,7 +25,6 @@ import { LONGEST_TEXT, markdown, markdownTable, plain } from '../../../reports/t
 import { inert, wrapped } from '../../../reports/wrapping.ts';
 import { Bench } from '../changes/bench.ts';
 import { type Differences, differencesOf } from '../changes/comparison.ts';
-import { type Both, type Side, sides } from '../../../model/util/sides.ts';
 import { storeComparison } from '../changes/sideBySide.ts';
 import type { StoreComparison } from '../changes/storeComparison.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
@@ -128,6 +128,8 @@ export async function compareStores(command: Command, context: Context): Promise
     );
     writeFiles(comparison, out);
     print(context, options.format, comparison, () => textOf(comparison, out, context.stdout.columns || USUAL_COLUMNS));
-    return session.signal.aborted && comparison.verdict === 'unknown' ? exits.interrupted : exitCodes[comparison.verdict];
+    return session.signal.aborted && comparison.verdict === 'unknown'
+      ? exits.interrupted
+      : exitCodes[comparison.verdict];
   });
 }

@@ -178,7 +178,9 @@ export class Repository implements View {
 
   /** Whether the last listing has a snapshot that the job must keep for only one more day. */
   get hasOneOnLastDay(): boolean {
-    return this.restorable.some((each) => !each.isUndated && this.#ageOf(this.#rankOf(each)) === this.retention.days - 1);
+    return this.restorable.some(
+      (each) => !each.isUndated && this.#ageOf(this.#rankOf(each)) === this.retention.days - 1,
+    );
   }
 
   /** The last listing in words. */

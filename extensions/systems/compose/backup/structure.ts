@@ -3,7 +3,13 @@
  * database lacks. A dump without them restores every row, and the application then stores duplicates.
  */
 
-import { type Dialect, type Item, mysqlDialect, postgresDialect, type Query } from '../../backups/job/sources/dialect.ts';
+import {
+  type Dialect,
+  type Item,
+  mysqlDialect,
+  postgresDialect,
+  type Query,
+} from '../../backups/job/sources/dialect.ts';
 import { differencesFrom } from '../../backups/job/sources/variedRows.ts';
 import { mysql } from '../../clients/mysql.ts';
 import { postgres } from '../../clients/postgres.ts';
