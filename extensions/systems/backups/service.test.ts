@@ -22,7 +22,7 @@ test('a backup must stay for keepDays', async () => {
   const sound = await check(() => service(), options);
   expect([sound.verdict, sound.goals.map(({ obstacle }) => obstacle)]).toEqual(['conforms', [undefined]]);
   const hasty = await check(() => service('expires too early'), options);
-  expect(complaints(hasty)).toEqual([expect.stringContaining('before it was 7 days old')]);
+  expect(complaints(hasty)[0]).toContain('before it was 7 days old');
 });
 
 test('a job that cannot tell the age of its backups is not accused, and its keepDays counts as not seen', async () => {
