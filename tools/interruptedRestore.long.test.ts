@@ -1,4 +1,7 @@
-/** The kit leaves nothing behind if it is interrupted or killed while a backup is being restored. */
+/**
+ * The kit leaves nothing behind if it is interrupted or killed while a backup is being restored. A compose file is
+ * started only on an engine of tools/compose/withEngine.sh that has the image postgres:15.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,7 @@
 /**
  * No output of the kit has a secret. Each kind of target gets a project with a marker in every place where users keep
  * secrets, and a program that prints all of them. The terminal and every file that the kit writes are then searched.
+ * A compose file is started only on an engine of tools/compose/withEngine.sh that has the image postgres:15.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -165,10 +166,10 @@ async function mysqlProject(plant: Plant): Promise<Project> {
 }
 
 /** @param run what the backup service does beside its dump. */
-function composeFiles(plant: Plant, run: string) {
+function composeFiles(plant: Plant, run: string, user = 'postgres') {
   const db = {
     image: 'postgres:15',
-    environment: { POSTGRES_PASSWORD: '$DB_PW' },
+    environment: { POSTGRES_PASSWORD: '$DB_PW', POSTGRES_USER: '$DB_USER' },
     volumes: ['data:/var/lib/postgresql/data'],
   };
   const backup = {
@@ -193,7 +194,7 @@ function composeFiles(plant: Plant, run: string) {
   };
   return {
     'compose.yaml': stringify(file),
-    '.env': dotEnv(plant),
+    '.env': `${dotEnv(plant)}DB_USER=${user}\n`,
     'service.env': `MAIL_PASSWORD=${plant('env_file')}\nMAILER=${plant('env_file, without a telling name')}\n`,
     key: plant('a secret of Compose'),
     'mounted.conf': `requirepass ${plant('a mounted file')}`,
@@ -202,7 +203,7 @@ function composeFiles(plant: Plant, run: string) {
 
 function initProject(plant: Plant): Project {
   return {
-    files: composeFiles(plant, `echo ${DOT_ENV} ${ENVIRONMENT}`),
+    files: composeFiles(plant, `echo ${DOT_ENV} ${ENVIRONMENT}`, plant('the name of a user in .env')),
     runs: ['init compose', 'certify --target system:compose.yaml', 'validate compose.yaml'],
     proofs: [`echo ${DOT_ENV} ${ENVIRONMENT}`],
   };

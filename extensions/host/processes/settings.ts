@@ -11,7 +11,7 @@ import { hideInOutput, namesPassword, noteSecrets } from './secrets.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
-const most = { files: 200, words: 20_000, bytes: 256_000 };
+const most = { files: 200, words: 20_000, bytes: 256_000, lineLength: 8000 };
 /** A line such as `export NAME="value"`, `name = value` or `"name": "value",`. */
 const SETTING = /^[ \t]*(?:export +)?["']?([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"(.*)"|'(.*)'|(.*?)(?: +#.*)?),?[ \t\r]*$/gm;
 /** A single word, a number with its unit, or a path. */
@@ -37,7 +37,9 @@ export function isProgram(path: string, content: Buffer): boolean {
 
 /** The settings of a file such as `.env`, or the simple ones of a file in INI, YAML or JSON. */
 export function settingsIn(text: string): Variables {
-  return Object.fromEntries([...text.matchAll(SETTING)].map(([, name, ...forms]) => [name, forms.join('')]));
+  const lines = text.split('\n').filter(({ length }) => length <= most.lineLength);
+  const settings = lines.flatMap((line) => [...line.matchAll(SETTING)]);
+  return Object.fromEntries(settings.map(([, name, ...forms]) => [name, forms.join('')]));
 }
 
 /** Whether a value that is written beside the user's commands may be a secret, by its name or by its looks. */
@@ -62,7 +64,7 @@ export function noteSettings(variables: Variables): void {
 
 /** The secrets that are written into a program: assignments of a literal, and in a shell script also options. */
 export function secretsOfProgram(path: string, text: string): readonly string[] {
-  const literals = [...text.matchAll(/(\w+)["']?[ \t]*(?::?=|:)[ \t]*["']([^"'\s]{6,200})["']/g)];
+  const literals = [...text.matchAll(/\b(\w{1,80})["']?[ \t]*(?::?=|:)[ \t]*["']([^"'\s]{6,200})["']/g)];
   const assigned = literals.flatMap(([, name = '', value = '']) =>
     namesPassword(name) || (isSecretName(name) && looksRandom(value)) ? value : [],
   );
@@ -87,8 +89,8 @@ function noteSettingsFile(path: string, text: string): void {
 
 function smallTextFile(path: string): Buffer | undefined {
   try {
-    const stats = statSync(path);
-    if (!stats.isFile() || stats.size > most.bytes || OF_THE_SYSTEM.test(path)) return undefined;
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (!stats?.isFile() || stats.size > most.bytes || OF_THE_SYSTEM.test(path)) return undefined;
     const content = readFileSync(path);
     return content.includes(0) ? undefined : content;
   } catch {

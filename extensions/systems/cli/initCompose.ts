@@ -8,11 +8,11 @@ import { join, relative, sep } from 'node:path';
 import { parse } from 'yaml';
 import { UsageError } from '../../../cli/errors.ts';
 import { DataError } from '../../../fixtures/errors.ts';
+import { asWritten } from '../compose/file/asWritten.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
 import { type ComposeFiles, expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
 import { SWITCH_OVER } from '../compose/file/switchovers.ts';
-import { writtenLaunches } from '../compose/file/written.ts';
 import { checkMerged } from './checkCompose.ts';
 
 /** The files to write, and what to tell the user then. */
@@ -74,8 +74,7 @@ export async function composeStart(given: string | undefined, folder: string): P
       advice: [`${target} has its block already`, ...(await obstaclesIn(merged)), command(own)],
     };
 
-  const writtenOf = await writtenLaunches({ ...merged, project: merged.allProfiles ?? project });
-  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, writtenOf);
+  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, await asWritten(merged));
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
   const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
   const advice =

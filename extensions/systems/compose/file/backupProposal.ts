@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { lex } from '../../../../adapters/stdio/words.ts';
 import { secretsOfUrls } from '../../../../reports/redactor.ts';
 import type { Guesses } from '../../clients/recognition.ts';
+import type { AsWritten } from './asWritten.ts';
 import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
@@ -32,9 +33,6 @@ const publishedImages: readonly (readonly [image: RegExp, run: string, ending: s
 
 /** While a command is edited, this stands for each dollar sign that Compose reads, and `$` for those of the shell. */
 const FOR_COMPOSE = '\uE000';
-
-/** Gives the command of a service as its file writes it. Without that, no command of the file is repeated. */
-export type WrittenLaunches = (service: string) => Launch | undefined;
 
 /** What `init compose` says of a file's backup. */
 export interface BackupProposal {
@@ -103,8 +101,17 @@ function inlineScriptOf(words: readonly string[]): string {
   return withoutLoop(shell < 0 ? words.join(' ') : (words[shell + 1] ?? '')) ?? '';
 }
 
+const marked = (written: string): string => written.replace(/\$\$?/g, (signs) => (signs === '$' ? FOR_COMPOSE : '$'));
+
+/** A guessed command names its user and its database after an option, or as its last word. */
+function withWrittenNames(command: string, written: AsWritten | undefined): string {
+  return command.replace(/(?<= -[Uud] )\S+|(?<= -u \S+ )\S+$/g, (name) => {
+    const variable = written?.names?.get(name);
+    return variable === undefined ? name : `'${marked(variable)}'`;
+  });
+}
+
 function writtenWordsOf(command: Launch['command'] = []): readonly string[] {
-  const marked = (text: string) => text.replace(/\$\$?/g, (signs) => (signs === '$' ? FOR_COMPOSE : '$'));
   if (typeof command !== 'string') return command.map(marked);
   return lex(marked(command)).tokens.flatMap(({ kind, text }) => (kind === 'word' ? text : []));
 }
@@ -162,10 +169,10 @@ function keepDaysOf(job: View, script: string): number | undefined {
 /** A command as a compose file must have it. */
 const forCompose = (command: string): string => command.replaceAll('$', '$$$$').replaceAll(FOR_COMPOSE, '$');
 
-function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: Launch | undefined): Guesses {
+function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWritten | undefined): Guesses {
   const { project, job } = site;
   const [, published, ending] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
-  const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written);
+  const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written?.launchOf(job.name));
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
   const keepDays = keepDaysOf(job, script);
   const guess = (command: string, meaning: string) =>
@@ -174,7 +181,7 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: Launch
     service: [job.name, 'the commands run in its image, and its own schedule does not'],
     run: guess(run, run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup'),
     list: guess(list, 'prints the id of each backup'),
-    restore: guess(restore, 'restores the backup $$SNAPSHOT after the disk was lost'),
+    restore: guess(withWrittenNames(restore, written), 'restores the backup $$SNAPSHOT after the disk was lost'),
     keep: [1, 'so many of the newest backups must always restore'],
     ...(keepDays !== undefined && { keepDays: [keepDays, 'older backups expire'] }),
   };
@@ -206,11 +213,14 @@ function obstacleTo(project: Project, job: View): string | undefined {
   return hasSocket ? "it has Docker's socket. Remove that for the test" : undefined;
 }
 
-/** The backup of a store, and remarks on the backup services that are not tried. */
+/**
+ * The backup of a store, and remarks on the backup services that are not tried.
+ * @param written without it, no command of the file is repeated.
+ */
 export function backupProposalFor(
   project: Project,
   { protocol, nodes }: SeenStore,
-  writtenOf?: WrittenLaunches,
+  written?: AsWritten,
 ): BackupProposal {
   const candidates = Object.keys(project.services)
     .map((name) => viewOf(project, name))
@@ -231,8 +241,8 @@ export function backupProposalFor(
   const sources = protocol?.recognition.databaseFrom;
   const isOther = database !== undefined && sources !== undefined && database !== node.setting(sources)?.value;
   return {
-    guesses: guessesFor({ project, job, node, protocol }, writtenOf?.(job.name)),
-    ...(isOther && { database }),
+    guesses: guessesFor({ project, job, node, protocol }, written),
+    ...(isOther && { database: written?.names?.get(database) ?? database }),
     services: [job.name, ...bucketServicesOf(project, job)],
     remarks,
   };

@@ -7,7 +7,8 @@ import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import type { Protocol } from '../../clients/protocol.ts';
 import type { Guesses } from '../../clients/recognition.ts';
-import { backupProposalFor, type WrittenLaunches } from './backupProposal.ts';
+import type { AsWritten } from './asWritten.ts';
+import { backupProposalFor } from './backupProposal.ts';
 import { containersOf } from './block.ts';
 import { holdsData, loginFor } from './conventions.ts';
 import { namesHost } from './destinations.ts';
@@ -243,7 +244,7 @@ function servicesIn(guesses: Guesses, all: readonly View[]): readonly string[] {
  * Proposes the store on which the application depends most, and names the others.
  * @param allProfiles the same project with the services of all profiles, among which the backup service may be.
  */
-export function proposalFor(project: Project, allProfiles = project, writtenOf?: WrittenLaunches): Proposal {
+export function proposalFor(project: Project, allProfiles = project, written?: AsWritten): Proposal {
   const all = Object.keys(project.services).map((name) => viewOf(project, name));
   const stores = storesIn(project, all);
   const [store = { nodes: [] }, ...further] = stores;
@@ -251,7 +252,7 @@ export function proposalFor(project: Project, allProfiles = project, writtenOf?:
   const others = all.filter((view) => !nodes.includes(view));
   const choice = { store, stores, others };
   const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice) : withoutClient(nodes);
-  const backup = backupProposalFor(allProfiles, store, writtenOf);
+  const backup = backupProposalFor(allProfiles, store, written);
   const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
   const voters = others.filter((each) => protocol?.recognition.isVoter?.(each));
   const apart = further.filter((each) => !each.nodes.some((node) => voters.includes(node)));

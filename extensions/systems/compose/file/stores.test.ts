@@ -17,7 +17,7 @@ const using = (...names: string[]) => ({ depends_on: Object.fromEntries(names.ma
 function textFor(services: Services): string {
   const project = projectOf(services);
   noteSecretsOf(project);
-  return proposalFor(project, project, (name) => ({ command: services[name]?.command ?? [] })).block;
+  return proposalFor(project, project, { launchOf: (name) => ({ command: services[name]?.command ?? [] }) }).block;
 }
 
 const blockFor = (services: Services) => parse(textFor(services))['x-tabletproof'];
@@ -143,11 +143,15 @@ test('an inline loop keeps the variables of Compose, and one that spells out a s
     const backup = { image: 'postgres', volumes: [volume('b', '/backups')], ...using('db') };
     const resolved = { ...backup, command: ['sh', '-c', 'pg_dump postgres://shop:resolved@db >/backups/a.sql'] };
     const project = projectOf({ db, backup: resolved });
-    return proposalFor(project, project, () => ({ command })).block;
+    return proposalFor(project, project, { launchOf: () => ({ command }), names: new Map([['shop', '$DB_USER']]) })
+      .block;
   };
   const run = 'pg_dump postgres://shop:$DB_PW@db >/backups/$$RANDOM.sql && curl $PING;';
   const block = parse(proposed(`sh -c 'while true; do ${run} sleep $PAUSE; done'`));
-  expect(block['x-tabletproof'].backup.run).toBe(run);
+  expect(block['x-tabletproof'].backup).toMatchObject({
+    run,
+    restore: expect.stringContaining("-U '$DB_USER' -d orders"),
+  });
   for (const secret of ['postgres://shop:Spelled-0ut-1@db', '&& curl https://hooks.example/Spelled-0ut-1'])
     expect(proposed(`sh -c 'pg_dump ${secret}'`)).toMatch(/# {3}run: "" # fill this in/);
 });
