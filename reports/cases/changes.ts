@@ -82,7 +82,8 @@ export function changeText({ what, isTried }: Change): string {
 /** The lists of steps that a report has, each with the sentence that leads into it. */
 export function stepLists({ steps, undoing }: Changes): readonly (readonly [string, readonly ChangeStep[]])[] {
   const lead =
-    'The new settings alone would cost data, so they are in no file. The kit has rehearsed these steps under load. Take each only after the one before has succeeded:';
+    'The new settings alone would cost data, so they are in no file. The kit has rehearsed these steps under load. ' +
+    'Take each only after the one before has succeeded:';
   return [...(steps ? [[lead, steps] as const] : []), ...(undoing ? [['To take it back:', undoing] as const] : [])];
 }
 

@@ -67,3 +67,7 @@ test.each([
 ])('%s has no password', (command) => {
   expect(passwordsInCommand(command)).toEqual([]);
 });
+
+test('the word after an option that has its variable is no password', () => {
+  expect(passwordsInCommand('mysqladmin ping -p$MYSQL_ROOT_PASSWORD -h 127.0.0.1')).toEqual([]);
+});

@@ -69,8 +69,11 @@ export function isPassword(word: string): boolean {
   return !NO_PASSWORD.test(word) && !/^\$([A-Za-z_]\w*$|\d$|[{(]|$)/.test(word);
 }
 
-/** The token of an etcd cluster is only a name, which tells it from other clusters. */
-const NO_SUCH_NAME = /^--no-|^OLDPWD$|initial.cluster.token$/i;
+/**
+ * The token of an etcd cluster is only a name, which tells it from other clusters. A word such as `-p$DB_PASSWORD` has
+ * its value already.
+ */
+const NO_SUCH_NAME = /^--no-|^OLDPWD$|initial.cluster.token$|\$/i;
 
 const namesPassword = (name: string): boolean => NAME.test(name) && isSecretName(name) && !NO_SUCH_NAME.test(name);
 

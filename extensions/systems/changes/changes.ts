@@ -1,7 +1,7 @@
 /**
- * Says what to change after a search on a store. For a compose file it proposes settings, tries them, and measures their
- * price. Only what has also passed its rehearsal on a cluster with data becomes a file to merge, or numbered steps. For
- * any store it names the budget that would accept a loss.
+ * Says what to change after a search on a store. For a compose file it proposes settings, tries them, and measures
+ * their price. Only what has also passed its rehearsal on a cluster with data becomes a file to merge, or numbered
+ * steps. For any store it names the budget that would accept a loss.
  */
 
 import { distinctBy } from '../../../model/util/lists.ts';
@@ -53,7 +53,8 @@ function instructionFor(site: Site, proposal: Proposal): string {
     placeOf(site.cluster.files, `/services/${serviceOf(site, node)}`),
   );
   if (places.length === 0) return setting;
-  return `${setting}, by hand, where the server is started (${listed([...new Set(places)])}). The kit edits no mounted script, no command that it is unsure of, and none with a password`;
+  const reason = 'The kit edits no mounted script, no command that it is unsure of, and none with a password';
+  return `${setting}, by hand, where the server is started (${listed([...new Set(places)])}). ${reason}`;
 }
 
 /** What would cost data if these proposals were applied without the steps of a migration. */

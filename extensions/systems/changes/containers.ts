@@ -31,7 +31,7 @@ export function foldersInMemory({ cluster, blueprint }: Site, node: string): rea
   return memoryFoldersOf(cluster, node).filter((folder) => isForData(cluster, node, blueprint.images.volumes, folder));
 }
 
-/** The data folders of a node that lie in the container itself. Compose hands any volume on, also one without a name. */
+/** The data folders of a node that lie in the container itself. Compose hands on even an anonymous volume. */
 export function foldersInContainer({ blueprint }: Site, node: string): readonly string[] {
   return blueprint.storage.disks.flatMap((disk) =>
     disk.node === node && disk.backing === 'container' ? disk.folder : [],

@@ -48,8 +48,8 @@ export const titleOf = (proposals: readonly Proposal[]): string => proposals.map
 export interface Problem {
   readonly text: string;
   /**
-   * Only `refuted` speaks against the proposals. With `another violation`, a trial against a loss has shown none, but has
-   * broken another promise. With `not tried`, it has not come to its end.
+   * Only `refuted` speaks against the proposals. With `another violation`, a trial against a loss has shown none, but
+   * has broken another promise. With `not tried`, it has not come to its end.
    */
   readonly is: 'refuted' | 'another violation' | 'not tried';
 }
@@ -93,7 +93,7 @@ export class Trials {
     return known.get(key);
   }
 
-  /** What goes wrong when a migration is applied to a cluster that has data, or is taken back. Undefined if nothing does. */
+  /** What goes wrong when a migration is applied to a cluster that has data, or is taken back. */
   async problemOfRehearsing(migration: Migration): Promise<Problem | undefined> {
     // A change of the application's own settings touches no server.
     if (migration.proposals.flatMap(nodesOf).length === 0) return undefined;

@@ -68,7 +68,7 @@ export interface Remedy {
   readonly block?: Readonly<Record<string, unknown>>;
   /** Where the setting lies, if that is not in the compose file. It follows the title in a sentence. */
   readonly place?: string;
-  /** What servers that have data must be told before they are restarted with the change, and before it is taken back. */
+  /** What servers that have data must be told before they restart with the change, and before it is taken back. */
   readonly before?: readonly NodeCommand[];
   readonly beforeUndoing?: readonly NodeCommand[];
   /** A sentence that stands in for `before` where the change is untried. */
