@@ -164,7 +164,7 @@ interface Described {
   readonly diskFaults?: readonly DiskFault[];
   /** It obeys `isSkewed` of `createTable`, so that some of its scenarios get tablets of unequal sizes. */
   readonly takesSkew?: boolean;
-  /** The kit runs its timers, so it follows the `timing` of commands: they can overlap. */
+  /** The kit runs its timers, so it follows the `timing` of commands: they can overlap. Only the user's own systems say either. */
   readonly followsTiming?: boolean;
   /** Present where it is a real system on a virtual clock. */
   readonly stepping?: Stepping;

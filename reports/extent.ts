@@ -1,10 +1,11 @@
 import type { CampaignResult } from '../engine/index.ts';
+import { racePhrases } from './races.ts';
 import { reachedText } from './situations.ts';
 import { counted, plain } from './text.ts';
 
 type Extent = Pick<
   CampaignResult,
-  'situations' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed' | 'list'
+  'situations' | 'races' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed' | 'list'
 > & { readonly runs?: number };
 
 /** How far a run went, in short phrases that stand beside its verdict; none when there is nothing to add to that. */
@@ -15,6 +16,7 @@ export function extentPhrases(result: Extent): readonly string[] {
     ...listLines(result),
     ...reachedText(result),
     ...overlapLines(result),
+    ...racePhrases(result),
     ...(branches === undefined ? [] : [`reached ${branches.reached} of ${branches.total} branches`]),
     ...(leftOut === undefined ? [] : [`not checked: ${leftOut.suites.join(', ')}`]),
     ...(remarks.length === 0 ? [] : [counted(remarks.length, 'remark')]),

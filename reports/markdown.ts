@@ -9,6 +9,7 @@ import { changedStatuses, oldBugBlocks, oldBugSections } from './oldBugs/section
 import { headlineOf } from './outline/headline.ts';
 import { LOSSES, lossLines } from './outline/losses.ts';
 import { keptGroups, otherSubjectLines, type PromiseGroup, uncheckedGroups } from './outline/promises.ts';
+import { untriedRaceLines } from './races.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
@@ -44,7 +45,11 @@ export function reportMarkdown(findings: Findings, earlier: number): string {
     ...listBlocks(LOSSES, lossLines(result)),
     ...oldBugBlocks(oldBugSections(result), '##'),
     ...keptBlocks(keptGroups(result)),
-    ...uncheckedBlocks(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),
+    ...uncheckedBlocks(uncheckedGroups(result), [
+      ...remediesOf(result),
+      ...untriedRaceLines(result),
+      ...otherSubjectLines(result),
+    ]),
     '## Subjects',
     subjectsMarkdown(result),
     ...listBlocks('Unconfirmed', unconfirmedLines(result)),

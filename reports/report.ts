@@ -103,6 +103,7 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly recorded?: RecordedRun;
   /** What to change in a system, and what the trial of that has shown. */
   readonly changes?: Changes;
+  readonly races?: CampaignResult['races'];
   readonly overlaps?: CampaignResult['overlaps'];
   readonly branches?: CampaignResult['branches'];
 }
@@ -144,6 +145,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     ...(result.goals && { goals: result.goals }),
     ...(result.situations === undefined ? {} : { situations: result.situations }),
     ...(result.reach === undefined ? {} : { reach: result.reach }),
+    ...(result.races && { races: result.races }),
     ...(result.overlaps && { overlaps: result.overlaps }),
     ...(result.branches === undefined ? {} : { branches: result.branches }),
     ...(baseline && { baseline }),

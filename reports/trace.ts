@@ -4,6 +4,7 @@ import type { SharedDataSpec } from '../model/snapshot/commands.ts';
 import { bytesText } from '../model/util/words.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
+import { raceLines, racesIn } from './races.ts';
 import { eventsByStep, type Weigh } from './story/events.ts';
 import { naming } from './story/names.ts';
 import type { Style } from './style.ts';
@@ -21,7 +22,13 @@ export function traceBlocks(
   if (evidence.form === 'law') return [evidence.calls.map((call) => callLine(call, style)).join('\n')];
   const { topology, commands } = evidence.scenario;
   const steps = toldSteps(evidence).map((step, nth) => abridged(step, nth + 1, style.changes, weigh));
-  return [`At the start: ${topologyLine(topology, style)}.`, stepsOf(commands, steps, style)];
+  const races = racesIn(evidence.trace).map(
+    (race) =>
+      `Timeline:\n\n${raceLines(race)
+        .map((line) => `- ${style.text(line)}`)
+        .join('\n')}`,
+  );
+  return [`At the start: ${topologyLine(topology, style)}.`, stepsOf(commands, steps, style), ...races];
 }
 
 /** The steps of a witness; where it has a timeline, with the events and names of that. */

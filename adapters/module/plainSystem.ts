@@ -74,7 +74,7 @@ export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Pr
     capabilities: capabilitiesOf(
       isSimulated ? [...system.capabilities, 'advance', 'virtualTime'] : system.capabilities,
     ),
-    ...(isSimulated && { followsTiming: true }),
+    followsTiming: isSimulated,
     ...(system.takesSkew === true && { takesSkew: true }),
     ...(system.config && { inForce: declared({ giveUp }, profile, system.config, system.name) }),
     open: async (topology, commands) =>

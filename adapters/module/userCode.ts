@@ -45,7 +45,7 @@ function described({
     ...(topology === undefined ? {} : { topology }),
     ...(takesAnyTopology === undefined ? {} : { takesAnyTopology }),
     ...(takesSkew === undefined ? {} : { takesSkew }),
-    ...(followsTiming === undefined ? {} : { followsTiming }),
+    followsTiming: followsTiming === true,
     ...(inForce === undefined ? {} : { inForce }),
     ...(behaviour === undefined ? {} : { behaviour }),
     ...(stepping === undefined ? {} : { stepping }),

@@ -62,6 +62,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     profile: profile.name,
     capabilities: able,
     isSteered: true,
+    followsTiming: false,
     ...(takesSkew === true && { takesSkew }),
     ...(config === undefined ? {} : { inForce: declared(current.program, profile, config) }),
     open: async (topology) => openSession(await living(), topology),

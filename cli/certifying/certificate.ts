@@ -18,6 +18,7 @@ import {
   otherSubjectLines,
   uncheckedGroups,
 } from '../../reports/outline/promises.ts';
+import { untriedRaceLines } from '../../reports/races.ts';
 import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
@@ -91,6 +92,7 @@ function coverageBlocks(result: CampaignResult, { colors, verbose }: Printing): 
     ...(verbose ? [] : obstacleLines(result)),
     ...(gateVerdict(result) === 'conforms' ? uncheckedGroups(result).map(({ heading }) => heading) : []),
     ...remediesOf(result),
+    ...untriedRaceLines(result),
     ...otherSubjectLines(result),
   ];
   return [

@@ -17,6 +17,7 @@ import type { CampaignContext } from './context.ts';
 import { newContext } from './context.ts';
 import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
+import { racesOf } from './races.ts';
 import { shrinkFinding } from './shrinkFinding.ts';
 import { naming } from './steering/circumstances.ts';
 import { chooserOf, type Generation } from './steering/generation.ts';
@@ -98,6 +99,7 @@ export async function* generatedScenarios(
   const pausing = new Pausing(options);
   for (let run = first; run <= last && !context.budget.isSearchOver; run += 1) {
     if (part !== undefined && chooser.hasSharedData(run) !== (part === 'sharedData')) continue;
+    yield* racesOf(context, run);
     const met = new Set<string>();
     const generated = generator && run > OPENING_RUNS ? await generator.scenarioOf(run) : chooser.scenarioOf(run);
     const scenario = inScopeOf(options.suites, generated);

@@ -4,10 +4,11 @@ import type { Command, Outcome, Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { interruption } from '../search/budget.ts';
 import { type EndMs, isOver, never } from '../search/pacing/timeLimit.ts';
-import { changesBetween } from './changes/changes.ts';
 import { type Failure, type Judge, newJudge } from './checker/judge.ts';
 import type { TraceStep } from './findings.ts';
+import { Ordering } from './interleaved/ordering.ts';
 import { inspected, stepInSimulation, stepInVirtualTime, stepsInRealTime } from './steps.ts';
+import { traceStepOf } from './traceStep.ts';
 import { crashesOn } from './wallClock/crashes.ts';
 import { withTasksInHand } from './wallClock/inHand.ts';
 
@@ -130,6 +131,7 @@ export async function runAsync(
   const stillStep = adapter.stepping === undefined ? stepInVirtualTime : stepInSimulation;
   const take = crashes === undefined ? stillStep : stepsInRealTime(crashes);
   const isInspected = judge.inspect !== undefined && adapter.capabilities.has('inspection');
+  const ordering = adapter.followsTiming === true ? new Ordering(judge) : undefined;
   if (isStill && isForeseen && whole) session.foresee?.(whole);
   let begun = 0;
   try {
@@ -139,7 +141,7 @@ export async function runAsync(
       if (isOver(!isStill && given.do === 'changeLeader' ? endMs - ELECTION_MS : endMs)) break;
       const command = isStill ? given : waitingUntil(endMs, given);
       begun = nth + 1;
-      const taking = take(session, command, scenario.choices[nth] ?? noChoices, before, judge);
+      const taking = take(session, command, scenario.choices[nth] ?? noChoices, before, ordering?.judge ?? judge);
       const step = await (isInspected
         ? inspected(taking, session, judge, nth, nth + 1 === whole?.commands.length)
         : taking);
@@ -147,10 +149,12 @@ export async function runAsync(
       before = step.after;
       nth += 1;
     }
+    ordering?.finish();
     // A known deviation accuses nobody, so a running cluster need not vouch for it.
     const findings = judge.failures.filter(({ isKnown }) => isStill || isKnown !== true);
     await session.confirm?.(findings.map(({ property, kind }) => `${property} ${kind}`));
   } catch (error) {
+    ordering?.finish();
     noteBreakdown(judge, error, begun);
     throw error;
   } finally {
@@ -180,7 +184,7 @@ export async function executeScenario(
   const judge = newJudge(properties, profile);
   const trace: TraceStep[] = [];
   const onStep: OnStep = (command, outcome, before, after) => {
-    trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
+    trace.push(traceStepOf(command, outcome, before, after));
     return undefined;
   };
   let isReliable = true;

@@ -1,4 +1,4 @@
-import type { Transcript } from '../../adapters/adapter.ts';
+import type { Happening, Transcript } from '../../adapters/adapter.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Basis, Property } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -99,6 +99,8 @@ export interface TraceStep {
   readonly nowMs: number;
   /** What a client saw change, in short lines. */
   readonly changes: readonly string[];
+  /** With the last of commands that were under way together: when each began, waited and answered. */
+  readonly happenings?: readonly Happening[];
 }
 
 /** What clients suffer in a scenario, beyond what they would on the reference. */

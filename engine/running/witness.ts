@@ -1,13 +1,13 @@
 import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { interruption } from '../search/budget.ts';
-import { changesBetween } from './changes/changes.ts';
 import type { Judge } from './checker/judge.ts';
 import { type Execution, type OnStep, runOn, runSync } from './execute.ts';
 import type { TraceStep, Witness } from './findings.ts';
 import { PROBED_UP_TO, probesBefore } from './timeline/probes.ts';
 import { type Sample, timelineOf } from './timeline/timeline.ts';
 import type { Timeline } from './timeline/types.ts';
+import { traceStepOf } from './traceStep.ts';
 
 /** A timeline covers so many commands at the end of a scenario. */
 const STEPS_KEPT = 300;
@@ -56,7 +56,7 @@ function notes({ commands }: Scenario): { trace: TraceStep[]; samples: Sample[];
   const trace: TraceStep[] = [];
   const samples: Sample[] = [];
   const onStep: OnStep = (command, outcome, before, after) => {
-    const step = trace.push({ command, outcome, nowMs: after.nowMs, changes: changesBetween(before, after) });
+    const step = trace.push(traceStepOf(command, outcome, before, after));
     if (step <= commands.length - STEPS_KEPT) return undefined;
     // Where time passes by itself, the target is looked at once more before each command.
     if (samples.at(-1)?.seen !== (before.parts?.at(-1) ?? before)) samples.push({ step: step - 1, seen: before });

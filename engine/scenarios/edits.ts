@@ -1,18 +1,31 @@
 import type { Adapter } from '../../adapters/adapter.ts';
+import { overlapsAt, timed } from '../../model/commands/timing.ts';
 import { DEFAULT_ROW_BYTES } from '../../model/replication/usage.ts';
-import type { Command, Scenario } from '../../model/scenario.ts';
+import type { Command, Scenario, TimedCommand } from '../../model/scenario.ts';
 
 /** The scenario without the commands at these places. */
 export function without(scenario: Scenario, places: ReadonlySet<number>): Scenario {
   return {
     ...scenario,
-    commands: scenario.commands.filter((_command, nth) => !places.has(nth)),
+    commands: withHeirs(scenario.commands, places).filter((_command, nth) => !places.has(nth)),
     choices: scenario.choices.filter((_choices, nth) => !places.has(nth)),
   };
 }
 
-/** The scenario up to and with the command at `last`. */
-export function cutAfter(scenario: Scenario, last: number): Scenario {
+/** Where the first of overlapping commands goes, the next takes its place. It must not overlap with the command before them. */
+function withHeirs(commands: readonly TimedCommand[], going: ReadonlySet<number>): readonly TimedCommand[] {
+  return commands.map((command, nth) => {
+    if (command.timing?.overlap === undefined) return command;
+    let place = nth - 1;
+    while (going.has(place) && overlapsAt(commands, place)) place -= 1;
+    return going.has(place) ? timed(command, { shuffle: commands[place]?.timing?.shuffle }) : command;
+  });
+}
+
+/** The scenario up to and with the command at `place`, and those that overlap with it. */
+export function cutAfter(scenario: Scenario, place: number): Scenario {
+  let last = place;
+  while (overlapsAt(scenario.commands, last + 1)) last += 1;
   return {
     ...scenario,
     commands: scenario.commands.slice(0, last + 1),

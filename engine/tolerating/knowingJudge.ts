@@ -50,8 +50,8 @@ export function judgeOf({ adapter, profile, known }: Judging, properties: readon
       for (const judge of judges) judge.feed(command, outcome, before, after);
       log.endStep(causesIn(before, after, command, outcome));
     },
-    feedBlurred: (command, outcome, before, after) => {
-      for (const judge of judges) judge.feedBlurred(command, outcome, before, after);
+    feedBlurred: (command, outcome, before, after, company) => {
+      for (const judge of judges) judge.feedBlurred(command, outcome, before, after, company);
       log.endStep(causesIn(before, after, command, outcome));
     },
     breakDown: (breakdown, index) => {

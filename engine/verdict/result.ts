@@ -16,7 +16,7 @@ import { joined } from '../tolerating/occurrences.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import { accuses, tolerate } from '../tolerating/tolerate.ts';
 import { type GoalResult, whyUndecided } from './goals.ts';
-import type { CampaignResult, PropertyResult, Reach } from './types.ts';
+import type { CampaignResult, PropertyResult, RaceCount, Reach } from './types.ts';
 import { overallVerdict } from './verdict.ts';
 
 /** What a campaign has gathered so far. */
@@ -28,6 +28,7 @@ export interface Totals extends EarlyEnd {
   readonly unjudged: Map<string, number>;
   /** The events that have happened during one or two activities. */
   readonly overlaps: Set<string>;
+  races?: RaceCount;
   /** The first failure of each property and kind. */
   readonly found: Map<string, ScenarioFinding>;
   readonly counterexamples: Counterexample[];
@@ -91,6 +92,7 @@ export function resultOf(
     ...(totals.reach === undefined ? {} : { reach: totals.reach }),
     ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
     ...(totals.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(totals.overlaps) }),
+    ...(options.adapter.followsTiming !== undefined && { races: totals.races ?? { scenarios: 0, overlapped: 0 } }),
     ...(totals.goals && { goals: totals.goals }),
     ...account,
   };

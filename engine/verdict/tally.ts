@@ -8,7 +8,7 @@ import { findingKey } from '../search/finding.ts';
 import { worseOf } from '../shrinking/harm.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import { emptyTotals, type Totals } from './result.ts';
-import type { Reach, Tally } from './types.ts';
+import type { RaceCount, Reach, Tally } from './types.ts';
 
 /** What was gathered, as plain data for another thread, a file or a queue. */
 export function tallyOf(totals: Totals): Tally {
@@ -21,6 +21,7 @@ export function tallyOf(totals: Totals): Tally {
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(totals.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries(totals.unjudged) }),
     ...(totals.overlaps.size === 0 ? {} : { overlaps: [...totals.overlaps].sort() }),
+    ...(totals.races && { races: totals.races }),
     ...(totals.unshown && { unshown: totals.unshown }),
     ...(totals.goals && { goals: totals.goals }),
     unanswered: Object.fromEntries(totals.unanswered),
@@ -48,10 +49,16 @@ export function addTally(totals: Totals, tally: Tally): void {
   for (const found of tally.found) addFound(totals, found);
   if (tally.goals !== undefined) totals.goals = [...(totals.goals ?? []), ...tally.goals];
   addReach(totals, tally.reach);
+  if (tally.races !== undefined) addRaces(totals, tally.races);
   if (tally.commands > 0) totals.unshown = (totals.unshown ?? rowKinds).filter((kind) => tally.unshown?.includes(kind));
   if (tally.coverage === undefined) return;
   const { branches, reached = [], corpus = [] } = tally.coverage;
   addCoverage(totals, branches, [...reached, ...corpus.flatMap(({ probes }) => probes)]);
+}
+
+export function addRaces(totals: Totals, { scenarios, overlapped }: RaceCount): void {
+  const { races = { scenarios: 0, overlapped: 0 } } = totals;
+  totals.races = { scenarios: races.scenarios + scenarios, overlapped: races.overlapped + overlapped };
 }
 
 /** Notes which kinds of rows an observation has. */

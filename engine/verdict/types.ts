@@ -10,6 +10,13 @@ import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { GoalResult } from './goals.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
+/** How many scenarios were run for races, beside the usual runs. */
+export interface RaceCount {
+  readonly scenarios: number;
+  /** Those in which a command began before another had answered. In the others, commands met only the system's own work. */
+  readonly overlapped: number;
+}
+
 export interface CampaignResult {
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see `baseline.verdict`. */
   readonly verdict: 'conforms' | 'violates' | 'unknown';
@@ -26,6 +33,8 @@ export interface CampaignResult {
   readonly unjudged?: Readonly<Record<string, number>>;
   /** Which events have happened during which activities; only on a stepped frontend with replicas. */
   readonly overlaps?: OverlapCoverage;
+  /** Only of the user's own system. All zeros if its adapter cannot let commands overlap. */
+  readonly races?: RaceCount;
   /** The fixed list that the scenarios came from, with its whole length. */
   readonly list?: { readonly version: number; readonly runs: number };
   /** Why the campaign ended before its time, when the target broke the conversation. */
@@ -161,6 +170,7 @@ export interface Tally {
     /** The same in the files of earlier versions, by the runs that were first to reach them. */
     readonly corpus?: readonly { readonly probes: readonly number[] }[];
   };
+  readonly races?: RaceCount;
 }
 
 /** What became of one situation of the plan. */

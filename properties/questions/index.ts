@@ -19,6 +19,7 @@ export {
 export { enter } from './bookkeeping.ts';
 export { CaseCounter, cases, together } from './cases.ts';
 export * as Cluster from './cluster.ts';
+export { type Call, type Company, concurrentWith } from './company.ts';
 export { conventionsBind } from './conventions.ts';
 export { hasRoomOnEveryDisk, keptFree } from './diskRoom.ts';
 export { declines, type Excuses, excuses } from './excuses.ts';

@@ -9,6 +9,7 @@ import { oldBugSections } from '../oldBugs/sections.ts';
 import { headlineOf } from '../outline/headline.ts';
 import { LOSSES, lossLines } from '../outline/losses.ts';
 import { keptGroups, otherSubjectLines, uncheckedGroups } from '../outline/promises.ts';
+import { untriedRaceLines } from '../races.ts';
 import { remediesOf } from '../remedies.ts';
 import { sessionLines } from '../session.ts';
 import { situationLines } from '../situations.ts';
@@ -65,7 +66,11 @@ export function reportPage(findings: Findings): string {
     listOverview(LOSSES, lossLines(result)),
     oldBugs,
     keptSection(keptGroups(result)),
-    uncheckedSection(uncheckedGroups(result), [...remediesOf(result), ...otherSubjectLines(result)]),
+    uncheckedSection(uncheckedGroups(result), [
+      ...remediesOf(result),
+      ...untriedRaceLines(result),
+      ...otherSubjectLines(result),
+    ]),
     subjectOverview(result),
     clauseOverview(findings),
     listOverview('Notes', noteLines(result)),

@@ -9,6 +9,7 @@ import { plainStyle } from '../style.ts';
 import { counted, plain } from '../text.ts';
 import { abridged, toldSteps, topologyLine } from '../trace.ts';
 import { type Content, html, type Markup } from './markup.ts';
+import { raceTables } from './races.ts';
 import { comparisonTable, listingTables } from './rows.ts';
 
 const MOST_STEPS = 40;
@@ -41,7 +42,7 @@ export function stepList(seen: Witness, course: Course | undefined, topic: Topic
   });
   const left = shown.reduce((rest, { first, last }) => rest - (last - first + 1), commands.length);
   return html`<p class="soft" id="${id}-step-0">At the start: ${topologyLine(topology, plainStyle)}.
-    ${left > 0 && `${counted(left, 'earlier step')} can be found in trace.md.`}</p><ol class="steps">${items}</ol>`;
+    ${left > 0 && `${counted(left, 'earlier step')} can be found in trace.md.`}</p><ol class="steps">${items}</ol>${raceTables(seen.trace)}`;
 }
 
 /** Names the waits that were joined, with an anchor for each, since the timeline links to single steps. */

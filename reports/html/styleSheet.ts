@@ -51,6 +51,9 @@ summary { padding: 3px 0; cursor: pointer; }
 .incidents details details > summary { color: var(--soft); }
 .finding > h3:first-child { margin-top: 6px; }
 .changes tbody th { width: 30%; white-space: normal; }
+.race { margin: 8px 0; border-collapse: collapse; font-size: 13px; }
+.race th, .race td { padding: 3px 10px; border-left: 6px solid var(--page); text-align: left; vertical-align: top; }
+.race .busy { background: var(--tone); }
 .gap { margin-top: 16px; color: var(--soft); }
 .fact { margin: 8px 0 8px 4px; padding-left: 16px; border-left: 2px solid var(--rule); }
 .proof td:nth-child(2) { width: 1%; white-space: nowrap; }

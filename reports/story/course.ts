@@ -28,7 +28,9 @@ export interface ComparedFrame extends Frame {
  * @param topic what is wrong. Rows that do not bear on it are never said to differ.
  */
 export function courseOf(seen: Witness, profile: Profile, topic: Topic): Course {
-  if (seen.timeline?.isRealTime) return comparedWith(seen, seen, topic);
+  // The reference takes one command at a time, and cannot wait for the target's changes.
+  const isTimed = seen.scenario.commands.some(({ timing }) => timing !== undefined);
+  if (seen.timeline?.isRealTime || isTimed) return comparedWith(seen, seen, topic);
   const closest = onReference(seen, profile)
     .map((expected) => comparedWith(expected, seen, topic))
     .reduce((best, other) => (agreesLonger(other, best) ? other : best));

@@ -1,6 +1,7 @@
 import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
+import { raceLines, racesIn } from '../races.ts';
 import { type StackForm, stackLines } from '../stacks.ts';
 import { plainStyle } from '../style.ts';
 import { counted, plain, showable } from '../text.ts';
@@ -32,6 +33,7 @@ export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] 
     cluster:
       form === 'full' && evidence.form === 'scenario' ? [topologyLine(evidence.scenario.topology, plainStyle)] : [],
     steps: stepLines(story),
+    timeline: evidence.form === 'law' ? [] : racesIn(evidence.trace).flatMap(raceLines),
     stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],

@@ -69,6 +69,7 @@ const step = open<TraceStep>({
   outcome: recorded('command/properties/outcome'),
   nowMs: number,
   changes: texts,
+  happenings: optional(recorded('seen/properties/seen/properties/interleaving/properties/happenings')),
 });
 const witness = named('witness', open<Witness>({ scenario, trace: listOf(step), timeline: optional(timeline) }));
 const evidence = either(
@@ -196,6 +197,7 @@ const tally = named(
     skipped: optional(mapOf(mapOf(natural))),
     goals: optional(goals),
     overlaps: optional(texts),
+    races: optional(open<NonNullable<Tally['races']>>({ scenarios: number, overlapped: number })),
     unshown: optional(listOf(oneOf(rowKinds))),
     unjudged: optional(mapOf(natural)),
     interrupted: optional(open({ fault: words, message: words, disagreement: optional(disagreement) })),

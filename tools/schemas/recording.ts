@@ -175,7 +175,7 @@ const sighting = either(
   open<Sighting & Saw<'cloneOrder'>>({ saw: exactly('cloneOrder'), ...versioned, sourceId: words }),
   open<Saw<'cloned' | 'dropped'>>({ ...sighted, saw: oneOf(['cloned', 'dropped']) }),
 );
-export const happening = open<Happening>({
+const happening = open<Happening>({
   atMs: number,
   is: oneOf(['begins', 'waits', 'answers', 'changes']),
   call: optional('Which of the commands, from 0.', index),

@@ -298,6 +298,10 @@ const report = described(
       'How many combinations of commands, conditions and faults the reference has shown to exist, and those that the target has not met.',
       closed<NonNullable<Report['reach']>>({ known: count, missed: listOf(message, 10_000) }),
     ),
+    races: optional(
+      'The scenarios that were run for races, and those of them in which commands overlapped.',
+      record({ scenarios: count, overlapped: count }),
+    ),
     overlaps: optional(
       'How many events have happened during one activity and during two, and for each of those the events that have not.',
       record({

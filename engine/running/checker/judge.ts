@@ -4,7 +4,7 @@ import { isUnmodelled } from '../../../model/commands/kinds.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Command, Outcome } from '../../../model/scenario.ts';
 import { noBreakdown } from '../../../properties/breakdown.ts';
-import type { Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';
+import type { Company, Facts, Property, Say, SharedDataStep, Step } from '../../../properties/questions/index.ts';
 import {
   enter,
   enterResidue,
@@ -19,7 +19,7 @@ import {
 } from '../../../properties/questions/index.ts';
 import { goalsMetBy } from '../overlaps.ts';
 import { failureOf, placesOfChecks, type StepFailure, type StepIncident } from './incidents.ts';
-import { type Plan, sharedDataPlan, tabletPlan } from './plan.ts';
+import { type Plan, sharedDataPlan, type TabletPlan, tabletPlan } from './plan.ts';
 
 /** One divergence of one property, where it was first seen in a run. */
 export interface Failure extends StepFailure {
@@ -47,6 +47,8 @@ export interface Listener {
 
 /** Judges one run, step by step. */
 export interface Judge {
+  readonly properties: readonly Property[];
+  readonly profile: Profile;
   readonly failures: readonly Failure[];
   /** How often each property had something to say, by its place in the catalogue. */
   readonly exercised: Uint32Array;
@@ -58,7 +60,7 @@ export interface Judge {
   readonly unjudged?: ReadonlyMap<string, number>;
   feed(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
   /** The same when something else has happened meanwhile: what is seen is judged, but not as the command's doing. */
-  feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation): void;
+  feedBlurred(command: Command, outcome: Outcome, before: Observation, after: Observation, company?: Company): void;
   /** Judges what happened by itself after a command, on a target whose time nobody holds. */
   pass(before: Observation, after: Observation): void;
   /** Notes that the system has broken down in the command with this index. That fails, whichever properties are judged. */
@@ -108,7 +110,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     },
   });
   // A run is about one kind of cluster, and shrinking makes thousands of short ones.
-  let tablets: Plan<Step> | undefined;
+  let tablets: TabletPlan | undefined;
   let sharedData: Plan<SharedDataStep> | undefined;
   const take = (
     how: 'judge' | 'judgeSeen',
@@ -116,6 +118,7 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     outcome: Outcome,
     before: Observation,
     after: Observation,
+    company?: Company,
   ): void => {
     isModelled &&= !isUnmodelled(command);
     isModelled &&= after.isStale !== true;
@@ -137,7 +140,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
       current = step;
       tablets ??= tabletPlan(properties, sayOf, profile, listener?.whyUnjudged);
       const isBlurred = isReal && !isRunning && isOverlapped(step);
-      tablets[isBlurred ? 'judgeSeen' : how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
+      if (company !== undefined) tablets.judgeInCompany(step, company);
+      else tablets[isBlurred ? 'judgeSeen' : how](isReal ? { isReal, ...(isRunning && { isRunning }), ...step } : step);
       if (isReal) enterResidue({ ...step, isReal });
       enter(ledger, command, known, after, profile);
       return;
@@ -179,6 +183,8 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
     incidents,
     overlaps,
     ...(places.size > 0 && { inspect }),
+    properties,
+    profile,
     failures,
     exercised,
     skipped,
@@ -193,9 +199,12 @@ export function newJudge(properties: readonly Property[], profile: Profile, list
       if (before.isInterim !== true) index += 1;
       take('judge', command, outcome, before, after);
     },
-    feedBlurred: (command, outcome, before, after) => {
-      index += 1;
-      take('judgeSeen', command, outcome, before, after);
+    feedBlurred: (command, outcome, before, after, company) => {
+      // Commands that have overlapped may be heard in another order than the scenario's, which failures refer to.
+      const shift = company === undefined ? 0 : company.call.nth - company.earlier.length;
+      index += 1 + shift;
+      take('judgeSeen', command, outcome, before, after, company);
+      index -= shift;
     },
     pass: (before, after) => {
       isRunning = true;

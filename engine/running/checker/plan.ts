@@ -3,12 +3,15 @@ import { holdsIn } from '../../../model/editions.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { CommandKind } from '../../../model/scenario.ts';
 import { at } from '../../../model/util/vector.ts';
+import { judgesInCompany } from '../../../properties/interleaved.ts';
 import type {
+  Company,
   Property,
   Say,
   SharedDataProperty,
   SharedDataStep,
   Step,
+  TabletProperty,
   Watcher,
 } from '../../../properties/questions/index.ts';
 import {
@@ -28,6 +31,12 @@ export interface Plan<S> {
   judgeOutcome(step: S): void;
   /** Judges what was seen, but not as the command's doing: something else has happened meanwhile. */
   judgeSeen(step: S): void;
+}
+
+/** The plan of a cluster with tablets. With shared data no promise is about the answers to commands that overlap. */
+export interface TabletPlan extends Plan<Step> {
+  /** Judges what was seen, and the command as one of several that were under way together. */
+  judgeInCompany(step: Step, company: Company): void;
 }
 
 /** Gives a property its voice; `nth` is its place among all. */
@@ -60,7 +69,8 @@ export function tabletPlan(
   sayOf: SayOf,
   profile: Profile,
   whyUnjudged?: WhyUnjudged,
-): Plan<Step> {
+): TabletPlan {
+  const inCompany: Entry<Step>[] = [];
   const outcomes = new ByCommand<Entry<Step>>();
   const lenient = new ByCommand<Entry<Step>>();
   const tasks: Entry<Step>[] = [];
@@ -71,6 +81,7 @@ export function tabletPlan(
     if (!holdsIn(profile, property)) return;
     if (property.form === 'law' || property.check !== undefined || property.of === 'sharedData') return;
     const say = new CaseCounter(sayOf(property, nth));
+    if (judgesInCompany.has(property.id)) inCompany.push({ judge: usualJudgeOf(property), property, say });
     if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
     if (property.form === 'step' && property.watcher !== undefined)
       both.all.add({ judge: property.watcher(), property, say }, property.only);
@@ -92,6 +103,20 @@ export function tabletPlan(
       if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
     },
     judgeOutcome,
+    judgeInCompany: (step, company) => {
+      const kind = step.command.do;
+      const able = inCompany.filter(({ property }) => judgesInCompany.get(property.id)?.[0].includes(kind));
+      for (const { property, say } of outcomes.of(kind))
+        if (!able.some((each) => each.property === property))
+          skipCase(say, 'something else happened during the command');
+      const whole = { ...step, before: company.before, after: company.after };
+      for (const { judge, property, say } of able) {
+        const usual = (alone: Step, to: Say): void => judge.call(property, alone, to, undefined, undefined);
+        judgesInCompany.get(property.id)?.[1](whole, say, company, usual);
+        say.endCase();
+      }
+      judgeDuties(seen, step);
+    },
     judgeSeen: (step) => {
       const isClear = isUndisturbedLoad(step) && !isOverlapped(step);
       if (!isClear) declineBlurred(outcomes, step.command.do);
@@ -100,6 +125,10 @@ export function tabletPlan(
       if (step.after.witnessed !== undefined) judgeEach(witnesses, step);
     },
   };
+}
+
+function usualJudgeOf(property: TabletProperty): Entry<Step>['judge'] {
+  return property.form === 'outcome' ? property.judge : () => undefined;
 }
 
 function judgeDuties({ tablet, tasks, all, whyUnjudged }: Duties, step: Step): void {

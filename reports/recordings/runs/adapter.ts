@@ -27,6 +27,9 @@ export function replayingAdapter(recording: RecordedCampaign): AsyncAdapter {
     target: head.target,
     profile: profile.name,
     capabilities,
+    ...(runs.some(({ events }) => events.some((event) => 'seen' in event && event.seen.interleaving)) && {
+      followsTiming: true,
+    }),
     open: async () => {
       const run = left.shift();
       if (run !== undefined) return replayingSession(run);

@@ -1,4 +1,5 @@
 import { simplerCommands } from '../../../../model/commands/definitions.ts';
+import { simplerTimings } from '../../../../model/commands/timing.ts';
 import type { Command, Scenario } from '../../../../model/scenario.ts';
 import { replaced } from '../../../scenarios/edits.ts';
 import { waitsFor } from '../edits/variations.ts';
@@ -6,6 +7,8 @@ import { simplerTopologies } from './simplerTopologies.ts';
 
 /** Scenarios of the same length with one simpler command, fewer backends, or fewer decisions. */
 export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
+  for (const [place, command] of scenario.commands.entries())
+    for (const simpler of simplerTimings(command)) yield replaced(scenario, place, simpler);
   for (const topology of simplerTopologies(scenario.topology)) yield { ...scenario, topology };
   if (scenario.choices.some((choices) => choices.length > 0)) {
     yield { ...scenario, choices: scenario.choices.map(() => []) };

@@ -1,0 +1,156 @@
+/** A rotation of snapshots, as ordinary asynchronous code. */
+import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
+import type { VolumeSpec } from '../../../model/snapshot/commands.ts';
+import type { WireSharedDataObservation } from '../../stdio/wireTypes.ts';
+import { type Build, lockOf, network, sleep } from './build.ts';
+import { done, refused } from './tables.ts';
+
+interface Job {
+  readonly id: number;
+  readonly name: string;
+  readonly volume: VolumeSpec;
+  readonly createdMs: number;
+  state: 'UPLOADING' | 'FINISHED' | 'EXPIRED' | 'DELETED' | 'ERROR';
+  finishedMs: number | null;
+}
+
+/** From one ON until its OFF. */
+interface Period {
+  readonly volume: VolumeSpec;
+  isOver: boolean;
+}
+
+export const INTERVAL_SECONDS = 120;
+const RETRY_MS = 5000;
+const JOBS_SHOWN = 100;
+const SERVICE_ID = 'cluster';
+
+export class Rotation {
+  readonly #build: Build;
+  readonly #volumes: readonly VolumeSpec[];
+  readonly #inTurn: ReturnType<typeof lockOf>;
+  readonly #jobs: Job[] = [];
+  readonly #bucket = new Set<Job>();
+  #period: Period | undefined;
+  #isStoreBroken = false;
+
+  constructor({ sharedData }: Topology, build: Build) {
+    this.#build = build;
+    this.#volumes = sharedData?.volumes ?? [];
+    this.#inTurn = lockOf(build);
+    setInterval(() => void this.#cleanUp(), RETRY_MS);
+  }
+
+  async apply(command: Command): Promise<Outcome> {
+    if (command.do === 'enableSnapshots') return this.#inTurn(() => this.#enable(command.volume));
+    if (command.do === 'disableSnapshots') return this.#inTurn(() => this.#disable());
+    if (command.do !== 'breakStore' && command.do !== 'heal') return refused(`there is no command ${command.do}`);
+    this.#isStoreBroken = command.do === 'breakStore' && command.on;
+    return done;
+  }
+
+  observe(): WireSharedDataObservation {
+    const volumes = this.#volumes.map((volume, nth) => ({ ...volume, isDefault: nth === 0, comment: '' }));
+    const sharedData = {
+      intervalMs: 1000 * INTERVAL_SECONDS,
+      jobs: this.#jobs.filter((job) => job.id > this.#jobs.length - JOBS_SHOWN || this.#bucket.has(job)).map(jobRow),
+      snapshots: this.#jobs.filter(({ state }) => state === 'FINISHED').map(snapshotRow),
+      catalog: { volumes },
+      bucket: { folders: [...this.#bucket].map(folderOf) },
+    };
+    return { nowMs: 0, sharedData };
+  }
+
+  async #enable(name = this.#volumes[0]?.name): Promise<Outcome> {
+    const wasOn = this.#period !== undefined;
+    await network(this.#build);
+    const isOn = this.#build.race === 'starts two schedulers for two ONs at once' ? wasOn : this.#period !== undefined;
+    if (isOn) return refused('snapshots are on already');
+    const volume = this.#volumes.find((each) => each.name === name);
+    if (volume === undefined) return refused(`unknown volume ${name}`);
+    this.#period = { volume, isOver: false };
+    void this.#rotate(this.#period);
+    return done;
+  }
+
+  async #disable(): Promise<Outcome> {
+    if (this.#period !== undefined) this.#period.isOver = true;
+    this.#period = undefined;
+    for (const job of this.#jobs) if (job.state === 'UPLOADING') job.state = 'ERROR';
+    this.#expireAllBut(undefined);
+    const cleaning = this.#cleanUp();
+    if (!this.#build.answersEarly) await cleaning;
+    if (this.#build.race === 'purges a snapshot that was made after the next ON') {
+      await sleep(1000);
+      if (!this.#isStoreBroken) this.#bucket.clear();
+    }
+    return done;
+  }
+
+  async #rotate(period: Period): Promise<void> {
+    await sleep(100);
+    for (; !period.isOver; await sleep(1000 * INTERVAL_SECONDS)) void this.#snapshot(period);
+  }
+
+  async #snapshot(period: Period): Promise<void> {
+    const { race } = this.#build;
+    const name = `automated_cluster_snapshot_${Date.now()}`;
+    const id = this.#jobs.length + 1;
+    const job: Job = { id, name, volume: period.volume, state: 'UPLOADING', createdMs: performance.now(), finishedMs: null };
+    this.#jobs.push(job);
+    await sleep(300);
+    if (period.isOver) return;
+    if (race === 'deletes the old snapshot a moment before the new one is whole' && !this.#isStoreBroken) this.#bucket.clear();
+    await network(this.#build);
+    if (period.isOver && race !== 'publishes a snapshot although OFF came during the upload') return;
+    job.state = this.#isStoreBroken ? 'ERROR' : 'FINISHED';
+    if (this.#isStoreBroken) return;
+    job.finishedMs = performance.now();
+    this.#bucket.add(job);
+    this.#expireAllBut(job);
+    await this.#cleanUp();
+  }
+
+  #expireAllBut(kept: Job | undefined): void {
+    for (const job of this.#jobs) if (job !== kept && job.state === 'FINISHED') job.state = 'EXPIRED';
+  }
+
+  async #cleanUp(): Promise<void> {
+    for (const job of this.#jobs.filter(({ state }) => state === 'EXPIRED')) {
+      await network(this.#build);
+      if (this.#isStoreBroken) return;
+      this.#bucket.delete(job);
+      job.state = 'DELETED';
+    }
+  }
+}
+
+function jobRow({ id, name, state, createdMs, finishedMs }: Job) {
+  return {
+    JOB_ID: String(id),
+    SNAPSHOT_NAME: name,
+    STATE: state,
+    CREATED_TIME: createdMs,
+    FINISHED_TIME: finishedMs,
+    DETAIL_INFO: '',
+    ERROR_MESSAGE: state === 'ERROR' ? 'the snapshot was not stored' : '',
+  };
+}
+
+function snapshotRow({ id, name, volume, createdMs }: Job) {
+  return {
+    SNAPSHOT_NAME: name,
+    SNAPSHOT_TYPE: 'AUTOMATED',
+    CREATED_TIME: createdMs,
+    PROPERTIES: '',
+    FE_JOURNAL_ID: id,
+    STARMGR_JOURNAL_ID: id,
+    STORAGE_VOLUME: volume.name,
+    STORAGE_PATH: `${volume.location.replace(/\/+$/, '')}/${SERVICE_ID}/meta/image/${name}`,
+  };
+}
+
+function folderOf({ id, name, volume }: Job) {
+  const files = [{ path: 'image', bytes: 1, etag: name }];
+  return { volume: volume.name, serviceId: SERVICE_ID, name, files, feJournalId: id, starmgrJournalId: id, isIntact: true };
+}

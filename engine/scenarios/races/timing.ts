@@ -1,0 +1,31 @@
+/** Draws when commands begin. Nobody knows how long a system's code waits, so small and large distances are about equally likely. */
+import { timed } from '../../../model/commands/timing.ts';
+import type { Command } from '../../../model/scenario.ts';
+import { oneIn, oneOf, type Random } from '../random.ts';
+
+/** The commands, each of which begins while those before it still wait. */
+export function together(random: Random, commands: readonly Command[]): readonly Command[] {
+  return commands.map((command, nth) => {
+    if (nth === 0) return timed(command, { shuffle: drawShuffle(random) });
+    // The third mostly comes right after the second, so that both fall into the same gap of the first.
+    const overlap = nth > 1 && oneIn(random, 2) ? 0 : oneOf(random, [0, 1, 1, 1, 2, 2, 3, 4, 2 + random.below(12)]);
+    return timed(command, { overlap });
+  });
+}
+
+/** A wait of at most so many seconds that ends close to one of the system's next changes. */
+export function untilChange(random: Random, seconds: number, most: number): Command {
+  const change = 1 + random.below(1 + random.below(most));
+  const distanceMs = 1 + random.below(oneOf(random, [4, 12, 40, 200]));
+  const offsetMs = oneOf(random, [0, 0, 0, -1, -1, -distanceMs, -distanceMs, distanceMs]);
+  return timed({ do: 'advance', seconds }, { change, offsetMs: offsetMs || undefined, shuffle: drawShuffle(random) });
+}
+
+/** A wait in which each of the next changes is judged, so that a promise which is broken only for a moment is seen. */
+export function watching(seconds: number, changes: number): Command {
+  return timed({ do: 'advance', seconds }, { change: changes });
+}
+
+function drawShuffle(random: Random): number | undefined {
+  return oneIn(random, 2) ? 1 + random.below(1000) : undefined;
+}
