@@ -73,7 +73,10 @@ function judgeAcknowledged({ command, outcome, ...step }: Step, say: Say, compan
   const wasThere = Cluster.table(step.before, command.table) !== undefined;
   const isMadeLater = definitionsIn(company.later, command).some((each) => each.do === 'createTable');
   if (lastLifecycle === undefined ? !wasThere && isMadeLater : lastLifecycle.do === 'dropTable')
-    return void say.violated('success without partition', `the write succeeded, but there is no table ${command.table}`);
+    return void say.violated(
+      'success without partition',
+      `the write succeeded, but there is no table ${command.table}`,
+    );
   for (const is of Cluster.tabletsIn(step.after, command.table, command.partitions) ?? []) {
     const was = Cluster.tabletWithId(step.before, is.tabletId);
     if (was === undefined) continue;

@@ -6,7 +6,9 @@ import type { KnownDeviation } from './deviation.ts';
 
 /** As much of a campaign as can be known without its target at hand: enough to cut it into jobs, and to give the verdict. */
 export interface Campaign {
-  readonly adapter: Pick<Adapter, 'target' | 'capabilities' | 'followsTiming'> & { readonly stepping?: SteppingWithSources };
+  readonly adapter: Pick<Adapter, 'target' | 'capabilities' | 'followsTiming'> & {
+    readonly stepping?: SteppingWithSources;
+  };
   /** A built-in profile gets the numbers that the adapter says are in force under it. */
   readonly profile: Profile;
   readonly suites: readonly Suite[];

@@ -49,7 +49,8 @@ export class Scheduler extends Tables {
   }
 
   protected override drop(table: string): Outcome {
-    for (const clone of this.#clones.values()) if (clone.tablet.table === table) this.#end(clone, 'CANCELLED', 'the table is gone');
+    for (const clone of this.#clones.values())
+      if (clone.tablet.table === table) this.#end(clone, 'CANCELLED', 'the table is gone');
     return super.drop(table);
   }
 
@@ -72,7 +73,8 @@ export class Scheduler extends Tables {
     const spare = this.backends.find((each) => each.isUp && !replicas.some(({ backend }) => backend === each));
     const isShort = replicas.filter(({ backend }) => backend.isShownUp).length < replicationNum;
     if (sound.length >= replicationNum) {
-      if (replicas.length > replicationNum) this.#remove(tablet, replicas.find((each) => !sound.includes(each)) ?? source);
+      if (replicas.length > replicationNum)
+        this.#remove(tablet, replicas.find((each) => !sound.includes(each)) ?? source);
     } else if (lagging !== undefined) void this.#clone(tablet, 'VERSION_INCOMPLETE', source, lagging.backend);
     else if (isShort && spare !== undefined) void this.#clone(tablet, 'REPLICA_MISSING', source, spare);
   }
@@ -83,7 +85,8 @@ export class Scheduler extends Tables {
     const fullest = byLoad.at(-1);
     if (!emptiest || !fullest || this.#count(fullest) - this.#count(emptiest) < 2) return;
     const tablet = this.tablets.find(
-      (each) => replicaOn(each, fullest) && !replicaOn(each, emptiest) && soundReplicas(each).length === each.replicas.length,
+      (each) =>
+        replicaOn(each, fullest) && !replicaOn(each, emptiest) && soundReplicas(each).length === each.replicas.length,
     );
     const source = tablet && replicaOn(tablet, fullest);
     if (tablet && source) this.#start(tablet, 'HEALTHY', source, emptiest);
@@ -164,7 +167,8 @@ export class Scheduler extends Tables {
   /** Moves have slots of their own, and only one runs at a time. */
   #take({ source, destination, row }: Clone, slots: number): void {
     if (row.Type === 'BALANCE') return;
-    for (const backend of [source.backend, destination]) this.#taken.set(backend, (this.#taken.get(backend) ?? 0) + slots);
+    for (const backend of [source.backend, destination])
+      this.#taken.set(backend, (this.#taken.get(backend) ?? 0) + slots);
   }
 
   #count(backend: Backend): number {
@@ -180,7 +184,16 @@ export class Scheduler extends Tables {
       const side = relative > 1 ? 'HIGH' : 'LOW';
       const Class = average > 0 && Math.abs(relative - 1) > THRESHOLD ? side : 'MID';
       const room = { Capacity: DISK_BYTES, UsedCapacity: 0, UsedPercent: 0 };
-      return { BeId: backend.id, Available: true, ...room, ReplicaNum, CapCoeff: 0.5, ReplCoeff: 0.5, Score: 0.5 * relative, Class } as const;
+      return {
+        BeId: backend.id,
+        Available: true,
+        ...room,
+        ReplicaNum,
+        CapCoeff: 0.5,
+        ReplCoeff: 0.5,
+        Score: 0.5 * relative,
+        Class,
+      } as const;
     });
   }
 }

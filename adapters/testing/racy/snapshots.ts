@@ -96,11 +96,19 @@ export class Rotation {
     const { race } = this.#build;
     const name = `automated_cluster_snapshot_${Date.now()}`;
     const id = this.#jobs.length + 1;
-    const job: Job = { id, name, volume: period.volume, state: 'UPLOADING', createdMs: performance.now(), finishedMs: null };
+    const job: Job = {
+      id,
+      name,
+      volume: period.volume,
+      state: 'UPLOADING',
+      createdMs: performance.now(),
+      finishedMs: null,
+    };
     this.#jobs.push(job);
     await sleep(300);
     if (period.isOver) return;
-    if (race === 'deletes the old snapshot a moment before the new one is whole' && !this.#isStoreBroken) this.#bucket.clear();
+    if (race === 'deletes the old snapshot a moment before the new one is whole' && !this.#isStoreBroken)
+      this.#bucket.clear();
     await network(this.#build);
     if (period.isOver && race !== 'publishes a snapshot although OFF came during the upload') return;
     job.state = this.#isStoreBroken ? 'ERROR' : 'FINISHED';
@@ -152,5 +160,13 @@ function snapshotRow({ id, name, volume, createdMs }: Job) {
 
 function folderOf({ id, name, volume }: Job) {
   const files = [{ path: 'image', bytes: 1, etag: name }];
-  return { volume: volume.name, serviceId: SERVICE_ID, name, files, feJournalId: id, starmgrJournalId: id, isIntact: true };
+  return {
+    volume: volume.name,
+    serviceId: SERVICE_ID,
+    name,
+    files,
+    feJournalId: id,
+    starmgrJournalId: id,
+    isIntact: true,
+  };
 }

@@ -134,7 +134,8 @@ export class Tables {
   async #alter(name: string, change: Pick<Table, 'writeQuorum'>): Promise<Outcome> {
     const early = this.tables.get(name);
     await network(this.build);
-    const table = this.build.race === 'writes back the definition that it read before the wait' ? early : this.tables.get(name);
+    const table =
+      this.build.race === 'writes back the definition that it read before the wait' ? early : this.tables.get(name);
     if (table === undefined) return refused(`unknown table ${name}`);
     if (!isQuorum(change.writeQuorum)) return refused(`unknown write quorum ${change.writeQuorum}`);
     if (this.tables.has(name)) this.tables.set(name, { ...table, ...change });
@@ -160,14 +161,17 @@ export class Tables {
     if (!tablets.every((tablet) => this.tablets.includes(tablet))) return refused(`${name} was dropped`);
     const counted = race === 'counts the replicas before the wait' ? hopeful : stored;
     const isFragile = race === 'fails a write when any replica crashes during it';
-    const short = tablets.find((tablet) => !this.#hasQuorum(tablet, counted) || (isFragile && !hopeful.every(takesWrites)));
+    const short = tablets.find(
+      (tablet) => !this.#hasQuorum(tablet, counted) || (isFragile && !hopeful.every(takesWrites)),
+    );
     if (short !== undefined) return refused(`no quorum for tablet ${short.id}`);
     for (const tablet of tablets) {
       const base = race === 'writes back the rows that it read before the wait' ? earlier.get(tablet) : undefined;
       this.#commit(tablet, load, base, stored, answersEarly ? late : new Map());
       if (race === 'takes a restarted replica for one that has stored the write')
         for (const replica of tablet.replicas)
-          if (!hopeful.includes(replica) && stored.includes(replica) && replica.missed < 0) replica.loads = replica.loads.slice(0, -1);
+          if (!hopeful.includes(replica) && stored.includes(replica) && replica.missed < 0)
+            replica.loads = replica.loads.slice(0, -1);
     }
     return { kind: 'loaded', status: 'VISIBLE' };
   }
@@ -211,7 +215,11 @@ export class Tables {
     const publish = (replica: Replica, hasStored: boolean): void => {
       if (replica.version >= version) return;
       if (!hasStored || replica.missed >= 0) replica.missed = Math.max(replica.missed, version);
-      else Object.assign(replica, { version, loads: base ? loads : [...replica.loads, ...loads.slice(replica.version - 1)] });
+      else
+        Object.assign(replica, {
+          version,
+          loads: base ? loads : [...replica.loads, ...loads.slice(replica.version - 1)],
+        });
     };
     for (const replica of tablet.replicas) {
       const answer = late.get(replica);

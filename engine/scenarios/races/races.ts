@@ -30,7 +30,9 @@ export function nthRace(
   nth: number,
 ): Scenario | undefined {
   const { capabilities, profile } = options;
-  const fitting = drawableSuites(suites, capabilities).filter((suite) => suite in worksOf || basesOf(suite)[0] === 'snapshot');
+  const fitting = drawableSuites(suites, capabilities).filter(
+    (suite) => suite in worksOf || basesOf(suite)[0] === 'snapshot',
+  );
   if (fitting.length === 0) return undefined;
   const suite = inTurn(fitting, nth);
   const random = seededFor(seed, RACE_SOURCE, nth);
