@@ -122,8 +122,14 @@ export const durations = {
     upPausesMs: [2000, 5000, 10_000, 20_000],
     /** A lifecycle hook that hangs holds up a fault for no longer than this. */
     hookMs: 20_000,
-    /** A first start initialises the data folders, and must fit into `runner.openMs`. */
+    /** How long a start may go on while no log says anything new. MySQL is silent while it builds its data folder. */
     startMs: 200_000,
+    /** From then on, nothing in a log counts as progress of a start. */
+    longestStartMs: 1_200_000,
+    /** How long a node that keeps ending, or is unhealthy, waits for other services that say nothing new. */
+    forOthersMs: 60_000,
+    /** How often the logs are read during a start. */
+    readLogsEveryMs: 3000,
     /** How long an error that is the user's to fix may last, since a service may yet create the account or attach a replica. */
     lastingErrorMs: 20_000,
     /** How long a start may take once a helper has failed, which the cluster may not need after all. */

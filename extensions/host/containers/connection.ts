@@ -6,6 +6,7 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 import { TargetError } from '../../../adapters/adapter.ts';
 import { codeOf, messageOf } from '../../../fixtures/errors.ts';
 import { optionalLibrary } from '../library.ts';
+import { addressOfContext, adviceWithoutEngine, JOIN_GROUP } from './chosenEngine.ts';
 
 export type Docker = ContainerRuntimeClient['container']['dockerode'];
 export type Container = ReturnType<Docker['getContainer']>;
@@ -27,7 +28,7 @@ async function expectListening(address: string): Promise<void> {
   try {
     await once(socket, 'connect');
   } catch (error) {
-    const advice = codeOf(error) === 'EACCES' ? 'join the group docker' : 'start it, or correct DOCKER_HOST';
+    const advice = codeOf(error) === 'EACCES' ? JOIN_GROUP : 'start it, or correct DOCKER_HOST or the docker context';
     throw new TargetError('unreachable', `no Docker engine answers at ${address} (${codeOf(error)}): ${advice}`);
   } finally {
     socket.destroy();
@@ -60,15 +61,18 @@ export async function openRuntime(): Promise<ContainerRuntimeClient> {
   try {
     return await getContainerRuntimeClient();
   } catch (error) {
-    const hint = 'start Docker (or Podman with its Docker socket), or say with DOCKER_HOST where it is';
-    throw new TargetError('unreachable', `no container engine answers here: ${hint}`, error);
+    throw new TargetError('unreachable', `no container engine answers here: ${adviceWithoutEngine()}`, error);
   }
 }
 
-/** @throws TargetError unless the engine is on this machine, and is the one that `DOCKER_HOST` names. */
+/** @throws TargetError unless the engine is on this machine, and is the one that `DOCKER_HOST` or the context names. */
 export async function expectLocalEngine(): Promise<void> {
-  const chosen = process.env.DOCKER_HOST;
-  if (chosen) await expectListening(chosen);
+  const chosen = process.env.DOCKER_HOST || (await addressOfContext());
+  if (chosen) {
+    await expectListening(chosen);
+    // Only this variable tells testcontainers, here and in the guard's process.
+    process.env.DOCKER_HOST = chosen;
+  }
   const address = localAddressOf((await openRuntime()).container.dockerode);
   if (chosen?.startsWith('unix:') && address !== chosen)
     throw new TargetError('unreachable', `DOCKER_HOST is ${chosen}, but testcontainers has chosen ${address}`);

@@ -59,12 +59,19 @@ export class Engine {
     };
   }
 
+  /** Compose would pull an image of BuildKit for Podman, which builds well without. */
+  async #builderSettings(): Promise<NodeJS.ProcessEnv> {
+    const { Components = [] } = await this.docker.version();
+    return Components.some(({ Name }) => Name.startsWith('Podman')) ? { DOCKER_BUILDKIT: '0' } : {};
+  }
+
   /** @throws ComposeFailure */
   async compose({ name, file, folder, signal }: Handover, ...args: readonly string[]): Promise<void> {
     const { DOCKER_CONTEXT: _, ...inherited } = process.env;
+    const ofBuilder = args[0] === 'build' && (await this.#builderSettings());
     await runCompose(['--project-name', name, '--project-directory', folder, '--file', '-', ...args], {
       input: JSON.stringify(file).replaceAll('$', '$$$$'),
-      env: { ...inherited, DOCKER_HOST: localAddressOf(this.docker) },
+      env: { ...ofBuilder, ...inherited, DOCKER_HOST: localAddressOf(this.docker) },
       signal,
       onStart: this.#guarding,
     });

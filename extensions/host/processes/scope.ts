@@ -30,6 +30,8 @@ export interface Resource {
   exits?(): readonly Exit[];
   commands?(): readonly Command[];
   launches?(): readonly Launch[];
+  /** Whether its start is getting on, however long that has taken. */
+  isProgressing?(): Promise<boolean>;
   /** The end of what each of its programs has printed. */
   logs?(): Promise<readonly ProgramLog[]>;
 }
@@ -113,6 +115,11 @@ export class Scope implements Resource {
   /** Removes the secrets of the kit's environment, and those that were given to programs. */
   redact(text: string): string {
     return redact(text);
+  }
+
+  async isProgressing(): Promise<boolean> {
+    const answers = this.resources.map((resource) => resource.isProgressing?.().catch(() => false));
+    return (await Promise.all(answers)).includes(true);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {

@@ -34,11 +34,16 @@ function loadProgram(command: string): LoadedDriver {
   return { open: stdioSystem(argvOf(command), { env: withoutOurs(process.env) }) };
 }
 
-async function loadYaml(name: string): Promise<LoadedDriver> {
+async function loadYaml(name: string, isForDoctor: boolean): Promise<LoadedDriver> {
   if (existsSync(name) && isStoreFile(topOfYaml(readTextFile(name))))
     return { open: (await import('../commands/open.ts')).commandStore(name), source: name };
   if (!isComposeTarget(name)) return { open: (await import('../backups/job/open.ts')).backupJob(name), source: name };
-  const { loadCompose } = await import('../compose/open.ts');
+  const { loadCompose, preparedEngine } = await import('../compose/open.ts');
+  if (isForDoctor) {
+    // This takes seconds, whereas pulling the images and trying the faults on the cluster takes minutes.
+    const { faultsAllowedBy } = await import('../compose/abilities.ts');
+    for (const line of faultsAllowedBy((await preparedEngine()).obstacles)) process.stderr.write(`${line}\n`);
+  }
   const open = await loadCompose(name);
   return {
     open,
@@ -60,9 +65,9 @@ function throwRedacted(error: unknown): never {
  * @throws MissingInputError if there is no such file.
  * @throws UsageError if it exports no such function.
  */
-export async function loadDriver(name: string): Promise<LoadedDriver> {
+export async function loadDriver(name: string, { isForDoctor = false } = {}): Promise<LoadedDriver> {
   if (name.startsWith('stdio:')) return loadProgram(name.slice('stdio:'.length));
-  if (/\.ya?ml$/i.test(name)) return loadYaml(name);
+  if (/\.ya?ml$/i.test(name)) return loadYaml(name, isForDoctor);
   if (/\.(ba)?sh$/.test(name))
     throw new UsageError('a backup script needs a job file; `tabletproof init backup` writes one');
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];

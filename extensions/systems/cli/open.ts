@@ -56,7 +56,7 @@ function offeringChanges(
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
   const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
-  const { open: plain, backups, source, jobs, seen } = await loadDriver(name);
+  const { open: plain, backups, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const properties = property?.map((id) => id.toUpperCase());

@@ -242,6 +242,7 @@ export const mysql: Protocol<Isolation> = {
   name: 'mysql',
   port: 3306,
   leadership: 'primary',
+  hasSlowFirstStart: true,
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
   tuning: mysqlTuning,

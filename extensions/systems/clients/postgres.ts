@@ -146,6 +146,7 @@ export const postgres: Protocol<Isolation> = {
   port: 5432,
   library,
   leadership: 'primary',
+  hasSlowFirstStart: true,
   keys: isolationKey,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
   switchover: postgresSwitchover,

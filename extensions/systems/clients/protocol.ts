@@ -54,6 +54,8 @@ export interface Protocol<Settings extends object = object> {
   readonly leadership: 'primary' | 'elected' | 'none';
   /** Whether each node holds only a part of the data, whatever the block says. */
   readonly isSharded?: boolean;
+  /** Whether its images take long to build a data folder, which then holds nothing that ties it to one host. */
+  readonly hasSlowFirstStart?: boolean;
   /** The schemas of `Settings`. A key with "password" in its name is kept out of reports. */
   readonly keys?: AnyMembers;
   readonly recognition: Recognition;

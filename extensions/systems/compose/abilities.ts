@@ -12,19 +12,19 @@ import { nameInEngine } from './copy/rewrite.ts';
 import { Disks } from './disks.ts';
 import { dropFrom } from './firewall.ts';
 
-/** For each means that the engine refuses, a phrase with the cause. */
+/** For each means that the engine refuses, a phrase with the cause and the remedy. */
 export interface Obstacles {
   readonly firewall: string | undefined;
   readonly loopDevices: string | undefined;
   readonly pause: string | undefined;
 }
 
-async function obstacleTo(what: string, attempt: () => Promise<unknown>): Promise<string | undefined> {
+async function obstacleTo(what: string, remedy: string, attempt: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await attempt();
     return undefined;
   } catch (error) {
-    return `this Docker engine allows no ${what}: ${messageOf(error).trim()}`;
+    return `this Docker engine allows no ${what}: ${messageOf(error).trim()}; it needs ${remedy}`;
   }
 }
 
@@ -58,11 +58,30 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
   }
   const tryFirewall = async () =>
     dropFrom(await Shell.open(await start({ CapAdd: ['NET_ADMIN'] })), ['02:00:00:00:00:01']);
+  const { SecurityOptions } = await persistently(() => docker.info());
+  const forDisks = /rootless|userns/.test(String(SecurityOptions))
+    ? 'an engine that runs as root, without a user namespace'
+    : "the kernel's module loop, and no policy against SYS_ADMIN";
   const [firewall, loopDevices, pause] = await Promise.all([
-    obstacleTo('nftables in a container with NET_ADMIN', tryFirewall),
-    obstacleTo('ext4 on loop devices in a container with SYS_ADMIN', tryDisk),
-    obstacleTo('pause of a container', () => persistently(async () => (await start({})).pause())),
+    obstacleTo('nftables in a container with NET_ADMIN', "the kernel's module nf_tables", tryFirewall),
+    obstacleTo('ext4 on loop devices in a container with SYS_ADMIN', forDisks, tryDisk),
+    obstacleTo('pause of a container', 'cgroup v2, which systemd delegates to a rootless engine', () =>
+      persistently(async () => (await start({})).pause()),
+    ),
   ]);
   await lease.release();
   return { firewall, loopDevices, pause };
+}
+
+/** Lines that say which faults the engine allows, and what would allow the others. */
+export function faultsAllowedBy({ firewall, loopDevices, pause }: Obstacles): readonly string[] {
+  const needs = [
+    ['crash, rolling-restart, corruption', undefined],
+    ['freeze', pause],
+    ['partition', firewall],
+    ['power, disk-full', loopDevices],
+  ];
+  const allowed = needs.flatMap(([faults, obstacle]) => (obstacle === undefined ? faults : []));
+  const refused = needs.flatMap(([faults, obstacle]) => (obstacle === undefined ? [] : `no ${faults}: ${obstacle}`));
+  return [`this engine allows: ${allowed.join(', ')}`, ...refused];
 }

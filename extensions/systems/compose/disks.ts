@@ -56,6 +56,16 @@ const EXPECT_MEMORY = `[ $(findmnt --bytes --noheadings --output AVAIL /images) 
 const FIND_MARK = `mark=$1; shift
   find "$@" -name "*$mark*" ! -name '.tabletproof-*' | grep -q . || grep -rqaFz -D skip --exclude='.tabletproof-*' -e "$mark" "$@" && echo found || :`;
 
+const SAVE_SEED = 'cp -a /disks/$1 /seed/$1; echo $2 >/seed/created-at';
+const LOAD_SEED = 'cp -a /seed/$1/. /disks/$1; sync --file-system /disks/$1; cat /seed/created-at';
+
+/** A volume for the files that a first start has left on the disks. */
+export interface SeedVolume {
+  readonly name: string;
+  /** Whether new disks get its files. If not, it waits for `Disks.saveSeed`. */
+  readonly isFilled: boolean;
+}
+
 /** What the disks of one copy are made with. */
 export interface DiskOptions {
   readonly docker: Docker;
@@ -63,24 +73,27 @@ export interface DiskOptions {
   readonly toolImage: string;
   readonly onLoopDevices: boolean;
   readonly gigabytes: number;
+  readonly seed?: SeedVolume | undefined;
 }
 
 const pathOf = ({ volume }: Disk): string => `/disks/${volume}`;
 
-async function startKeeper({ docker, lease, toolImage, onLoopDevices }: DiskOptions, disks: readonly Disk[]) {
+async function startKeeper({ docker, lease, toolImage, onLoopDevices, seed }: DiskOptions, disks: readonly Disk[]) {
   const withLoopDevices = {
-    CapAdd: ['SYS_ADMIN'],
+    // Podman does not grant MKNOD by default.
+    CapAdd: ['SYS_ADMIN', 'MKNOD'],
     DeviceCgroupRules: ['b 7:* rmw', 'c 10:237 rmw'],
     SecurityOpt: ['apparmor=unconfined', 'label=disable'],
     Tmpfs: { '/images': '' },
   };
-  const withVolumes = { Binds: disks.map((disk) => `${nameInEngine(lease.name, disk.volume)}:${pathOf(disk)}`) };
+  const volumes = onLoopDevices ? [] : disks.map((disk) => `${nameInEngine(lease.name, disk.volume)}:${pathOf(disk)}`);
+  const Binds = seed === undefined ? volumes : [...volumes, `${seed.name}:/seed`];
   const options = {
     name: `${lease.name}-disks`,
     Image: toolImage,
     Cmd: ['sleep', 'infinity'],
     Labels: { ...lease.labels, [DISKS_LABEL]: '' },
-    HostConfig: { NetworkMode: 'none', ...(onLoopDevices ? withLoopDevices : withVolumes) },
+    HostConfig: { NetworkMode: 'none', Binds, ...(onLoopDevices && withLoopDevices) },
   };
   const keeper = await persistently(() => docker.createContainer(options));
   await persistently(() => keeper.start());
@@ -119,8 +132,14 @@ export class Disks {
         await createVolume(disk, { type: 'ext4', device, o: OPTIONS });
       }
       await created.shell.run(accessScript(pathOf(disk), disk.access));
+      if (options.seed?.isFilled) created.#createdAt = await created.shell.run(LOAD_SEED, disk.volume);
     }
     return created;
+  }
+
+  /** Copies all disks to the seed's volume. No server may be running. */
+  async saveSeed(): Promise<void> {
+    for (const { volume } of this.disks) await this.shell.run(SAVE_SEED, volume, this.#createdAt);
   }
 
   /**

@@ -14,11 +14,12 @@ import type { OpenClient } from '../clients/protocol.ts';
 import type { Settings } from '../clients/settings/tuning.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
-import { obstaclesIn } from './abilities.ts';
+import { type Obstacles, obstaclesIn } from './abilities.ts';
 import { layoutOf } from './backup/layout.ts';
 import { backupService } from './backup/open.ts';
 import { catchUpOf } from './catchUp.ts';
 import { openClient, type Roles } from './clients.ts';
+import { copiesAtOnce } from './copies.ts';
 import { notesOn } from './copy/notes.ts';
 import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
@@ -28,24 +29,36 @@ import { type Cluster, clusterIn } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { restartsOf } from './file/restartPolicy.ts';
 import { type Runbooks, runbooksOf } from './file/runbooks.ts';
+import { FirstStart, type Started, startEmpty } from './firstStart.ts';
 import { imagesOf, toolImage } from './images.ts';
 import { ComposeOperator } from './operator.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
-import { type Blueprint, type Materials, Stack } from './stack.ts';
+import type { Blueprint, Materials, Stack } from './stack.ts';
 import { expectJoined, patiently, runSetup } from './startup.ts';
 
-/** A run mostly waits, so copies of a cluster run side by side: at most so many, with so many services in all. */
-const SIDE_BY_SIDE = { copies: 3, services: 30 };
-
 const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
+
+let tried: Promise<Obstacles> | undefined;
+
+/**
+ * The engine, and the faults that it refuses. They are tried once in each process.
+ * @throws TargetError
+ */
+export async function preparedEngine(): Promise<Pick<Blueprint, 'engine' | 'toolImage' | 'obstacles'>> {
+  await expectLocalEngine();
+  const engine = await Engine.open();
+  const tools = await toolImage(engine);
+  tried ??= obstaclesIn(engine, tools);
+  return { engine, toolImage: tools, obstacles: await tried };
+}
 
 /** @param first the blueprint of another copy of the same files, whose images are not built again. */
 async function blueprintOf(cluster: Cluster, first?: Blueprint, given?: Runbooks): Promise<Blueprint> {
   const runbooks = given ?? (await runbooksOf(cluster));
   [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
-  await expectLocalEngine();
-  const engine = await Engine.open();
+  const prepared = await preparedEngine();
+  const { engine } = prepared;
   async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
     const images = await imagesOf(engine, stage, (before ?? first)?.images);
     return { images, storage: storageFor(stage, images.volumes, before?.storage, images.declaredVolumes) };
@@ -53,23 +66,13 @@ async function blueprintOf(cluster: Cluster, first?: Blueprint, given?: Runbooks
   const materials = await materialsOf(runbooks.whole);
   const stages = new Map<Cluster, Materials>();
   for (const stage of runbooks.stages) stages.set(stage, await materialsOf(stage, materials));
-  const tools = await toolImage(engine);
-  return {
-    cluster,
-    runbooks,
-    ...materials,
-    stages,
-    engine,
-    toolImage: tools,
-    obstacles: first?.obstacles ?? (await obstaclesIn(engine, tools)),
-  };
+  return { cluster, runbooks, ...materials, stages, ...prepared };
 }
 
 /** Two copies cannot have the same fixed subnet, whatever the block says. */
 function jobsOf({ cluster, runbooks }: Blueprint): number {
   if (fixedNetworks(runbooks.whole).length > 0) return 1;
-  const fitting = Math.floor(SIDE_BY_SIDE.services / Object.keys(cluster.project.services).length);
-  return cluster.block.jobs ?? Math.max(1, Math.min(fitting, SIDE_BY_SIDE.copies));
+  return cluster.block.jobs ?? copiesAtOnce(Object.keys(cluster.project.services).length);
 }
 
 /** The members of the driver that the block declares. */
@@ -178,12 +181,18 @@ async function settingsOf({ nodeEndpoints }: Cluster, client: Client): Promise<F
   return new Map(await Promise.all(told));
 }
 
-async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Promise<ComposeDriver> {
-  const { cluster, storage } = blueprint;
+/** The account of an application may lack the right to read them. */
+function notesOnSettings({ settings }: FirstCopy, client: Client): readonly string[] {
+  const silent = [...settings].flatMap(([node, told]) => (Object.keys(told).length === 0 ? node : []));
+  if (client.settingsOf === undefined || silent.length === 0) return [];
+  return [`The account could not read the settings of ${silent.join(', ')}, so the kit proposes no change to them.`];
+}
+
+async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen']): Promise<ComposeDriver> {
   Scope.host()?.leave('containers');
-  const stack = new Stack(blueprint);
-  Scope.adopt(stack);
-  await stack.start();
+  const { stack, notes: ofStart } = await start();
+  const { blueprint } = stack;
+  const { cluster, storage } = blueprint;
 
   // The roles are learnt by a client that assumes none.
   const { client: scout } = await openClient(stack, {});
@@ -218,7 +227,9 @@ async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Prom
       ...stack.revivals.notes,
       ...cluster.notes,
       ...notesOn(blueprint.runbooks.whole, storage),
+      ...ofStart,
       ...notes,
+      ...notesOnSettings(seen.first, opened.client),
       ...voting.notes,
       ...settling.notes,
     ],
@@ -232,7 +243,7 @@ async function openCopy(blueprint: Blueprint, seen: ComposeSystem['seen']): Prom
  */
 export async function loadWithRunbooks(cluster: Cluster, runbooks: Runbooks, first: Blueprint) {
   const blueprint = await blueprintOf(cluster, first, runbooks);
-  return () => openCopy(blueprint, {}).catch(asTargetError);
+  return () => openCopy(() => startEmpty(blueprint), {}).catch(asTargetError);
 }
 
 /**
@@ -248,7 +259,8 @@ export async function loadCompose(target: string): Promise<ComposeSystem> {
   const blueprint = await blueprintOf(cluster);
   const backups = layout && backupService(await blueprintOf(layout.cluster, blueprint), layout);
   const seen = {};
-  return Object.assign(() => openCopy(blueprint, seen).catch(asTargetError), {
+  const starts = new FirstStart(blueprint);
+  return Object.assign(() => openCopy(() => starts.startCopy(), seen).catch(asTargetError), {
     seen,
     jobs: jobsOf(blueprint),
     backups: async () => backups,

@@ -27,6 +27,8 @@ export class Server {
   exitCode: number | undefined;
   /** How often it has ended by itself and was started again, since the kit last started it. */
   restarts = 0;
+  /** How often it has ended by itself in all. */
+  ends = 0;
   /** Gives the exit code of the present run. */
   #run: Promise<number | undefined> = Promise.resolve(undefined);
   #isWanted = true;
@@ -138,6 +140,7 @@ export class Server {
     this.#run = run;
     void run.then((exitCode) => {
       if (exitCode === undefined || !this.#isWanted || this.#run !== run) return;
+      this.ends += 1;
       if (this.supervision.isRestarted(exitCode, this.restarts)) this.#restartSoon(run, exitCode);
       else this.exitCode = exitCode;
     });

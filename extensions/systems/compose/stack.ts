@@ -25,7 +25,7 @@ import { GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
 import { FILES, heldServices, holderOf, nameInEngine, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
 import type { Disk, Storage } from './copy/storage.ts';
-import { Disks } from './disks.ts';
+import { Disks, type SeedVolume } from './disks.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { without } from './file/project.ts';
@@ -35,6 +35,7 @@ import { withoutPasswords } from './file/secrets.ts';
 import { Firewall } from './firewall.ts';
 import type { Images } from './images.ts';
 import { createFixedNetworks } from './networks.ts';
+import { Progress } from './progress.ts';
 import { Revivals } from './revivals.ts';
 import { Server } from './server.ts';
 
@@ -74,6 +75,10 @@ export class Stack implements Resource {
     const container = await this.containerOf(service);
     await (this.#servers.get(service)?.start() ?? persistently(() => container.start()).catch(accepting(304)));
   });
+  readonly progress = new Progress(
+    () => this.logs(),
+    () => new Map([...this.#servers].map(([node, { ends }]) => [node, ends])),
+  );
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
   #filesFolder = '';
@@ -92,7 +97,11 @@ export class Stack implements Resource {
   #failed: readonly Exit[] = [];
   #closed: Promise<void> | undefined;
 
-  constructor(readonly blueprint: Blueprint) {
+  /** @param seed without it, the disks start empty. */
+  constructor(
+    readonly blueprint: Blueprint,
+    private readonly seed?: SeedVolume,
+  ) {
     this.#lease = blueprint.engine.lease();
   }
 
@@ -114,7 +123,7 @@ export class Stack implements Resource {
     const { whole } = runbooks;
     const gigabytes = cluster.block.diskGigabytes ?? USUAL_DISK_GIGABYTES;
     const onLoopDevices = obstacles.loopDevices === undefined;
-    const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes };
+    const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes, seed: this.seed };
     this.#disks = await this.#make(() => Disks.create(options, [...storage.places.disks.values()]));
     if (storage.files.length > 0) this.#filesFolder = await this.#make(() => this.#createFilesVolume());
     await this.#make(() => createFixedNetworks(engine.docker, this.#lease, whole));
@@ -256,6 +265,18 @@ export class Stack implements Resource {
     return this.#failed.map(({ node }) => node);
   }
 
+  async isProgressing(): Promise<boolean> {
+    if (this.isClosed) return false;
+    await this.progress.look();
+    return this.progress.quietMs < durations.compose.startMs;
+  }
+
+  /** Closes a copy that another replaces, so that no report has the ends of its nodes. */
+  async discard(): Promise<void> {
+    await this.close();
+    this.#servers.clear();
+  }
+
   close(): Promise<void> {
     this.#closing.abort(new Error('the cluster has been closed'));
     for (const server of this.#servers.values()) server.abandon();
@@ -305,12 +326,15 @@ export class Stack implements Resource {
   async #up(file: Rewritten, ...selection: readonly string[]): Promise<void> {
     const { engine, cluster } = this.blueprint;
     const handover = { name: this.#lease.name, file, folder: cluster.files.folder, signal: this.#closing.signal };
-    for (const pauseMs of [...durations.compose.upPausesMs, undefined]) {
+    const { upPausesMs, forOthersMs } = durations.compose;
+    for (let attempt = 0; ; attempt += 1) {
       try {
         return await this.#make(() => engine.compose(handover, 'up', '--detach', ...selection));
       } catch (error) {
-        if (pauseMs === undefined || !MAY_PASS.test(messageOf(error))) throw this.#explained(error);
-        await sleep(pauseMs, undefined, { signal: this.#closing.signal });
+        if (!MAY_PASS.test(messageOf(error))) throw this.#explained(error);
+        await this.progress.look().catch(() => undefined);
+        if (attempt >= upPausesMs.length && this.progress.quietMs > forOthersMs) throw this.#explained(error);
+        await sleep(upPausesMs[attempt] ?? upPausesMs.at(-1), undefined, { signal: this.#closing.signal });
       }
     }
   }

@@ -1,11 +1,12 @@
-// Starts that take their time. These tests need the images `base` and `valkey` of tools/compose/standIns.sh, and run
-// only on an engine of tools/compose/withEngine.sh, which sets the variable below.
+// Starts that take their time. These tests need the images `base`, `valkey`, `mariadb` and `postgres` of
+// tools/compose/standIns.sh, and run only on an engine of tools/compose/withEngine.sh, which sets the variable below.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { Engine } from '../../host/containers/engine.ts';
 import { Scope } from '../../host/processes/scope.ts';
+import { startupHints } from '../runner/logs.ts';
 import type { Store } from '../stores/driver/store.ts';
 import { composeSystem } from './index.ts';
 import { createFixedNetworks } from './networks.ts';
@@ -51,5 +52,57 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('a start', () => {
     await Promise.race([creating, vi.waitUntil(() => attempts.mock.calls.length > 1, { timeout: 120_000 })]);
     await earlier.release();
     await expect(creating).resolves.toBeUndefined();
+  });
+});
+
+describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('the first start of an image', () => {
+  /** The system of one database, beside these further files. */
+  function systemOf(client: string, db: object, files: Readonly<Record<string, string>> = {}) {
+    const folder = tempFolder();
+    const project = { services: { db }, volumes: { data: {} }, 'x-tabletproof': { client, nodes: ['db'] } };
+    for (const [name, text] of Object.entries({ ...files, 'compose.yaml': JSON.stringify(project) }))
+      writeFileSync(join(folder, name), text);
+    return composeSystem<Store>(join(folder, 'compose.yaml'));
+  }
+
+  const script = './init.sh:/docker-entrypoint-initdb.d/init.sh:ro';
+
+  test("runs once for all copies, and the application's account is enough", async () => {
+    const environment = {
+      MYSQL_RANDOM_ROOT_PASSWORD: '1',
+      MYSQL_DATABASE: 'app',
+      MYSQL_USER: 'app',
+      MYSQL_PASSWORD_FILE: '/password',
+    };
+    const volumes = ['data:/var/lib/mysql', './password:/password:ro', script];
+    const files = { password: 'of-the-app', 'init.sh': 'echo the script has run' };
+    const open = systemOf('mysql', { image: 'mariadb:10.11', environment, volumes }, files);
+    const scope = closeAfterTest(new Scope());
+    const [one, other] = await scope.run(() => Promise.all([open(), open()]));
+    expect((await scope.logs()).filter(({ text }) => text.includes('the script has run'))).toHaveLength(1);
+    expect(await one.write('w1')).toBe('ok');
+    expect(await other.write('w2')).toBe('ok');
+    expect([await one.read(), await other.read()]).toEqual([['w1'], ['w2']]);
+  });
+
+  test('runs for each copy if it leaves a setting outside the disks', async () => {
+    const environment = { POSTGRES_PASSWORD: 'example', PGDATA: '/var/lib/postgresql/data' };
+    const db = { image: 'postgres:18', environment, volumes: ['data:/var/lib/postgresql/data', script] };
+    const outside = `echo fsync=off >/tmp/more.conf; echo "include_if_exists '/tmp/more.conf'" >>$PGDATA/postgresql.conf`;
+    const open = systemOf('postgres', db, { 'init.sh': `${outside}; echo the script has run` });
+    const scope = closeAfterTest(new Scope());
+    const [, later] = await scope.run(async () => [await open(), await open()]);
+    expect((await scope.logs()).filter(({ text }) => text.includes('the script has run'))).toHaveLength(2);
+    // The volume that the image declares above the data holds nothing.
+    expect(later?.notes?.join(' ')).not.toMatch(/initialised once|names no volume/);
+  });
+
+  test('is given up as soon as it repeats its error, which is quoted from its beginning', async () => {
+    const db = { image: 'postgres:18', restart: 'always', volumes: ['data:/var/lib/postgresql/data'] };
+    const scope = closeAfterTest(new Scope());
+    await expect(
+      scope.run(systemOf('postgres', { ...db, environment: { POSTGRES_PASSWORD: 'example' } })),
+    ).rejects.toThrow('db keeps ending in the same way');
+    expect(await startupHints(scope)).toEqual([expect.stringMatching(/^db printed: Error: /)]);
   });
 });

@@ -10,8 +10,6 @@ import { withoutPasswords } from './file/secrets.ts';
 import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 
-const MOST_RESTARTS = 30;
-
 const REFUSED_LOGIN =
   /access denied|not allowed to connect|authentication failed|pg_hba|client password|(role|database) ".*" does not exist|unknown database|permission denied|NOAUTH|WRONGPASS|DENIED|user name is empty|access key|signature|requires authentication/i;
 
@@ -42,13 +40,16 @@ function classified(error: unknown): unknown {
 
 async function expectAlive(stack: Stack): Promise<void> {
   if (stack.isClosed) throw new Error('the cluster has been closed');
-  const { nodes } = stack.blueprint.cluster;
+  const { nodes, project } = stack.blueprint.cluster;
+  const { progress } = stack;
+  await progress.look();
   const [ended] = await stack.revivals.hopelessAmong(nodes.filter((node) => stack.server(node).exitCode !== undefined));
   if (ended !== undefined) throw new Error(`${ended} has ended before any fault`);
-  for (const node of nodes) {
-    const { restarts } = stack.server(node);
-    if (restarts > MOST_RESTARTS) throw new Error(`${node} has ended ${restarts} times before any fault`);
-  }
+  const { repeating, quietMs } = progress;
+  // A replica may end again and again until its primary is ready.
+  const mayBeCured = repeating.length < Object.keys(project.services).length && quietMs < durations.compose.forOthersMs;
+  if (repeating.length > 0 && !mayBeCured)
+    throw new Error(`${repeating[0]} keeps ending in the same way before any fault`);
 }
 
 /** The proxies and voters. */
@@ -101,7 +102,8 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
       // The block's `settleMs` is the longest that a start may take.
       const lastingMs = Math.max(error instanceof Lasting ? error.ms : 0, cluster.block.settleMs ?? 0);
       const limitMs = failed.length > 0 ? durations.compose.withoutHelperMs : durations.compose.startMs;
-      if (now - hopefulMs > lastingMs || now - beganMs > limitMs || isCutOff(cluster, failed))
+      const isStuck = Math.min(now - beganMs, stack.progress.quietMs) > limitMs;
+      if (now - hopefulMs > lastingMs || isStuck || isCutOff(cluster, failed))
         throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`));
     }
   }

@@ -109,7 +109,13 @@ export class Instance {
     const over = new AbortController();
     const beganMs = performance.now();
     const opening = scope.run(async () => await open());
-    const wait = () => within(durations.runner.openMs, () => opening, over.signal);
+    async function wait() {
+      for (;;) {
+        const outcome = await within(durations.runner.openMs, () => opening, over.signal);
+        const isLate = outcome.is !== 'answered' && outcome.is !== 'rejected' && !over.signal.aborted;
+        if (!isLate || !(await scope.isProgressing())) return outcome;
+      }
+    }
     const outcome = await watching(isOver, () => over.abort(), wait);
     try {
       if (outcome.is !== 'answered') {

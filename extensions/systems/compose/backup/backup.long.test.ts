@@ -94,7 +94,12 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1' && isWhole)('a backup
     ],
     ['that saves nothing', { run: `pg_dump --wrong | cat >${NAME}` }, 'a backup is taken', /; everything: no backup/],
     ['whose restore is wrong', { run: SOUND, restore: 'psql -c "SELECT 1"' }, 'a backup is taken', /cannot be checked/],
-    ['in the container of the database', { service: 'db', run: SOUND }, 'backup job is killed', /^conforms/],
+    [
+      'in the container of the database, with a PATH of its own',
+      { service: 'db', run: `PATH=/usr/bin:/bin; ${SOUND}` },
+      'backup job is killed',
+      /^conforms/,
+    ],
     [
       'that copies the files of a live server',
       { ...archive, run: `mkdir /backups/.new; cp -a /data/. /backups/.new; mv /backups/.new ${NAME}` },

@@ -6,23 +6,11 @@ import { JobError } from '../../backups/job/errors.ts';
 import { placeOf } from '../file/read.ts';
 import { withoutPasswords } from '../file/secrets.ts';
 import type { Stack } from '../stack.ts';
-import { type Layout, PROGRAMS } from './layout.ts';
+import { divertDate, variablesFor, WITH_DATE } from './date.ts';
+import type { Layout } from './layout.ts';
 
 /** The keys of `backup` that are commands. */
 export type CommandName = 'run' | 'list' | 'restore' | 'setup' | 'unlock';
-
-/**
- * A job that names its backups by the day would overwrite the last one at each of the kit's runs. So `date` tells a
- * later day in each run. Seconds since 1970, and dates that are computed, stay real, since they are compared with the
- * times of files. No backup thus looks older than it is.
- */
-const DATE = `#!/bin/sh
-for word; do case $word in -d* | -ud* | -r* | -f* | -s* | --date* | --ref* | --file* | --set* | *%s*) exec "$real" "$@" ;; esac; done
-exec "$real" -d "@$(($("$real" +%s) + seconds))" "$@"`;
-
-const WITH_DATE = `printf '#!/bin/sh\\nreal=%s seconds=%s\\n%s\\n' "$(command -v date)" "$KIT_SECONDS" "$KIT_DATE" >${PROGRAMS}/date
-  chmod +x ${PROGRAMS}/date
-  PATH=${PROGRAMS}:$PATH`;
 
 /** `run` is the user's job, and runs as it is. The other commands serve only the test, and must not hide an error in a pipe. */
 const STRICTLY = `if command -v bash >/dev/null; then exec bash -o pipefail -c "$KIT_COMMAND"; fi
@@ -39,8 +27,6 @@ const scripts: Readonly<Record<CommandName, string>> = {
   unlock: `exec 2>&1\n${STRICTLY}`,
 };
 
-const DAY_SECONDS = 86_400;
-
 /** How a command has ended. */
 export interface Ended {
   /** The end of what it has printed. */
@@ -56,6 +42,7 @@ export const lastWordsOf = (output: string): string => withoutPasswords(lastLine
 export class BackupCommands {
   /** How many days `date` is ahead. */
   day = 0;
+  #diverting: Promise<void> | undefined;
 
   constructor(
     private readonly stack: Stack,
@@ -67,10 +54,12 @@ export class BackupCommands {
     const { backup, restorer } = this.layout;
     const command = backup[name];
     if (command === undefined) return { output: '' };
+    this.#diverting ??= divertDate(this.stack, backup.service).catch(() => undefined);
+    await this.#diverting;
     const running = this.stack.launch(name === 'restore' ? restorer : backup.service, scripts[name], {
       ...variables,
       KIT_COMMAND: command,
-      ...(name === 'run' && { KIT_DATE: DATE, KIT_SECONDS: `${this.day * DAY_SECONDS}` }),
+      ...(name === 'run' && variablesFor(this.day)),
     });
     running.input.end();
     const [output, failure] = await Promise.all([endOfOutput(running.output), running.ended]);

@@ -104,7 +104,7 @@ export class Listings {
       if (own.length > 0) this.#versions.delete(id);
       if (hasRealTime(id) && own.some((path) => this.#now.has(path) && path.endsWith(basename(id))))
         throw this.parts.commands.mistake(
-          `two runs got the name "${id}" from the real clock, which the kit cannot move; take the name from \`date\`, or give it seconds`,
+          `two runs got the name "${id}" from the real clock, which the kit can move only for the program \`date\`; give the name seconds`,
         );
     }
   }

@@ -51,6 +51,19 @@ function endingsIn(script: string): readonly string[] {
   ];
 }
 
+/**
+ * The command of a script that writes a compressed dump, with the values of its variables, if there is one. The same
+ * script often archives the application's files too, into another folder and with another ending.
+ */
+function dumpIn({ script, job }: BackupSite): string | undefined {
+  const commands = script
+    .replace(/^\s*#.*/gm, '')
+    .replace(/([|\\])\s*\n/g, '$1 ')
+    .split(/&&|[;\n]/);
+  const dump = commands.find((each) => /dump(all)?\b.*\|.*>/.test(each) && COMPRESSED.test(endingsIn(each)[0] ?? ''));
+  return dump?.replace(/\$\{?(\w+)\}?/g, (variable, name: string) => job.variables[name] ?? variable);
+}
+
 /** The command that prints a backup with one of these endings as plain text. */
 function unpackerOf(endings: readonly string[]): string {
   const commandFor = (ending = '') => `${unpackers[ending.split('.').at(-1) ?? ''] ?? 'cat'} "$SNAPSHOT"`;
@@ -77,15 +90,17 @@ function folderOf(site: BackupSite): string | undefined {
     (mount) => !mount.read_only && mount !== sharedMount(site) && !/\.\w+$|log/.test(mount.target),
   );
   const { script, job } = site;
-  const paths = [script, job.command, ...Object.values(job.variables)].join(' ').match(/(?<![\w.])\/[\w./-]+/g) ?? [];
-  const named = mounts.filter(({ target }) =>
-    paths.some((path) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`) && !path.endsWith('.sh')),
-  );
+  function namedIn(text: string): readonly Mount[] {
+    const paths = text.match(/(?<![\w.])\/[\w./-]+/g)?.filter((path) => !path.endsWith('.sh')) ?? [];
+    return mounts.filter(({ target }) => paths.some((path) => `${path}/`.startsWith(`${target.replace(/\/$/, '')}/`)));
+  }
+  const [ofDump] = namedIn(dumpIn(site)?.replace(/^.*>/, '') ?? '');
+  const named = namedIn([script, job.command, ...Object.values(job.variables)].join(' '));
   const suiting = (some: readonly Mount[]) =>
     some.find(({ target }) => FOR_BACKUPS.test(target)) ??
     some.find(({ source = '' }) => FOR_BACKUPS.test(basename(source)));
   const suitsByPath = mounts.find(({ target }) => FOR_BACKUPS.test(target));
-  return (suiting(named) ?? suitsByPath ?? named[0] ?? suiting(mounts) ?? mounts[0])?.target;
+  return (ofDump ?? suiting(named) ?? suitsByPath ?? named[0] ?? suiting(mounts) ?? mounts[0])?.target;
 }
 
 /** How a shell of the backup service gets the password. It is never written into the block. */
@@ -168,7 +183,7 @@ export function restoringFor(site: BackupSite): { readonly list: string; readonl
   const { script, protocol } = site;
   const stanza = site.job.setting(['PGBACKREST_STANZA'])?.value ?? /--stanza[= ]"?([\w-]+)/.exec(script)?.[1] ?? 'main';
   if (/\bpgbackrest\b/.test(script)) return withPgBackRest(`pgbackrest --stanza=${stanza}`);
-  const endings = site.ending === undefined ? endingsIn(script) : [site.ending];
+  const endings = site.ending === undefined ? endingsIn(dumpIn(site) ?? script) : [site.ending];
   const [ending = ''] = endings;
   const folder = folderOf(site);
   const isFolderDump = /\bmongodump\b/.test(script) && ending === '';
