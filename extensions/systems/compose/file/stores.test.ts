@@ -193,3 +193,10 @@ test('a script that can compress in two ways has both listed, and mongorestore g
   expect(list).toContain("\\( -name '*.tar.bz2' -o -name '*.tgz' \\)");
   expect(restore).toMatch(/mongorestore --host db "\$\$\(dirname "\$\$\(dirname /);
 });
+
+test("a script that also archives the application's files has its dumps listed", () => {
+  const script = 'tar -czf /backups/$(date +%F).tar.gz /srv &&\npg_dump |\n  gzip >"$DUMPS/$(date +%F).gz"';
+  const backup = withScript('postgres', script, { DUMPS: '/out' });
+  const volumes = [...(backup.volumes ?? []), volume('out', '/out')];
+  expect(blockFor({ db, backup: { ...backup, volumes } }).backup.list).toMatch(/^find \/out -type f -name '\*\.gz'/);
+});
