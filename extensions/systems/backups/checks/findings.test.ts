@@ -42,6 +42,22 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       expect(await outcomeOf({ ...archiveJob(), keep: 2, backup }, 'hold one')).not.toContain('overlaps: false');
     });
 
+    test.each(['ordinary nights', 'as people have it'])(
+      'do not blame the data for a loss of each night, with "%s"',
+      async (name) => {
+        const backup = 'tar -cf $BACKUP_DIR/$RUN -C $SOURCE . && rm -f $BACKUP_DIR/$((RUN - 1))';
+        const open = jobOf({ ...archiveJob(), keep: 2, backup });
+        const { findings } = await checkSystem(open, { scenarios: [name], bail: true, shrinkExecutions: 1, jobs: 1 });
+        expect(findings.map(({ failure }) => failure.kind)).toEqual(['an older backup is lost, without any fault']);
+      },
+    );
+
+    test('do not take a backup that is written under an old name for one that is deleted', async () => {
+      const backup = 'tar -cf $BACKUP_DIR/night$((RUN % 3)) -C $SOURCE .';
+      const { findings } = await checked({ ...archiveJob(), keepAtMost: 3, backup }, ['kill the job after each']);
+      expect(findings.map(({ failure }) => failure.cause?.name)).toEqual(['partial']);
+    });
+
     test('say that a job deletes what it has just saved', async () => {
       const backup = 'tar -cf $BACKUP_DIR/a -C $SOURCE . && find $BACKUP_DIR -type f -mtime 0 -delete';
       expect(await outcomeOf({ ...archiveJob(), backup }, 'a rotation')).toContain(

@@ -61,3 +61,18 @@ test('the power loss after a write that is acknowledged before a quorum has sync
   expect(after(4.5)).toMatchObject({ suspects: 1, states: { 0: { withoutLeader: true, untilMs: 6 } } });
   expect(after(6.5).suspects).toBe(0);
 });
+
+test('the kill just after a file was emptied comes before all other states', () => {
+  const disk = diskOf(
+    'leader',
+    'create f',
+    'write f 0 x',
+    'sync f',
+    'truncate f 0',
+    'write f 0 y',
+    'sync f',
+    'write f 1 z',
+  );
+  const [first] = clusterStates([disk], choice).states;
+  expect(first?.crashes).toMatchObject([{ after: 4, loss: { rule: 'nothing' } }]);
+});

@@ -12,7 +12,7 @@
 
 import { grouped } from '../../../../model/util/lists.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
-import { type CrashState, type CrashStates, crashStates } from '../../../host/fileSystem/index.ts';
+import { type CrashState, type CrashStates, crashStates, type Operation } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
 import { killsAfterChanges, powerLossesAmong } from './followUps.ts';
 import { safeTimes } from './idSearch.ts';
@@ -20,10 +20,13 @@ import type { ClusterState, RecordedDisk } from './instant.ts';
 
 /** How many of the writes that look unsafe get their states tried first. */
 const MOST_SUSPECTS = 2;
+/** How many of the kills that follow the destruction of data are tried before them. */
+const MOST_DESTRUCTIONS = 4;
 /** How many states of the form that was asked for are tried first. */
 const MOST_WANTED = 20;
-/** The sorts of loss, those that most often show a flaw first. */
+/** The sorts of loss. A kill is by far the likeliest to happen, and the others come by how often they show a flaw. */
 const SORTS = [
+  'nothing',
   'everything',
   'one page',
   'no leader',
@@ -33,7 +36,6 @@ const SORTS = [
   'old length',
   'all names',
   'one file',
-  'nothing',
   'one name',
 ] as const;
 
@@ -95,11 +97,31 @@ function suspects(disks: readonly Enumerated[], found: ReadonlyMap<string, Clust
     });
 }
 
+function destroys(operation: Operation): boolean {
+  if (operation.kind === 'resize') return operation.size === 0;
+  return operation.kind === 'names' && operation.entries.every(({ inode }) => inode === undefined);
+}
+
+/**
+ * The kills just after each sort of file was emptied or removed. A store that replaces a file in two steps fails there,
+ * and such a state names the very call that is to blame.
+ */
+function killsAfterDestruction(disks: readonly RecordedDisk[], kills: readonly ClusterState[], choice: Choice) {
+  const hasFailure = disks.some(({ model }) => model.recording.operations.some(({ kind }) => kind === 'failure'));
+  // A replay and a failed call each look for something else.
+  if (choice.form !== undefined || hasFailure) return [];
+  const followsDestruction = ({ crashes, focus }: ClusterState): boolean => {
+    const last = disks[focus]?.model.recording.operations[(crashes[focus]?.after ?? 0) - 1];
+    return last !== undefined && destroys(last);
+  };
+  return kills.filter(followsDestruction).slice(0, MOST_DESTRUCTIONS);
+}
+
 function byRisk([one]: readonly ClusterState[], [other]: readonly ClusterState[]): number {
   return Number(other?.spansAcknowledgement) - Number(one?.spansAcknowledgement);
 }
 
-/** The distinct states, and how many forms they have. Suspects come first, then one state of each form, then the rest.
+/** The distinct states, and how many forms they have. The likeliest to fail come first, then one state of each form, then the rest.
  * After these `count` states come the kills that are only followed up. */
 export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice) {
   const disks = recorded.map((disk) => ({ ...disk, states: crashStates(disk.model, choice.isKillOnly) }));
@@ -115,7 +137,8 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   const kills = killsAfterChanges(disks, choice);
   const wanted = [...kills, ...ordered].filter(({ form }) => form === choice.form).slice(0, MOST_WANTED);
   const first = choice.isKillOnly ? [] : suspects(disks, found, choice);
-  const leading = new Set([...first, ...wanted]);
+  const destructive = killsAfterDestruction(disks, kills, choice);
+  const leading = new Set([...destructive, ...first, ...wanted]);
   const states = [...new Set([...leading, ...ordered])];
   const firstRound = new Set([...leading, ...ordered.slice(0, forms.length)]).size;
   const withKills = [...new Set([...states, ...kills])];
@@ -125,7 +148,7 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
     count: states.length,
     suspects: first.length,
     wanted: leading.size,
-    forms: forms.length,
+    forms: forms.length + destructive.length,
     firstRound,
     toFollow: [...followed].flatMap((state) => (state.withoutLeader ? [] : withKills.indexOf(state))),
   };

@@ -166,6 +166,18 @@ describe.skipIf(await straceObstacle())('a library', () => {
     expect(violations).toMatchObject([{ property: 'DK-1', message: expect.stringMatching(/^killed after/) }]);
   });
 
+  test('that loses writes at a kill is told of that at once, and not of what a power loss takes', async () => {
+    const inPlace = { write: eachLine('all="$(cat log) $id"; printf "%s\\n" $all >log'), read: READ_LOG };
+    const options = { scenarios: ['crash points: writes'], runs: 0, shrinkExecutions: 0, bail: true };
+    const { findings, summaries = [] } = await checkSystem(storeOf(inPlace), options);
+    expect(findings).toMatchObject([
+      { failure: { property: 'DK-1', message: expect.stringMatching(/^killed after/) } },
+    ]);
+    // Only a search that comes to its end is summed up in the timeline.
+    expect(findings[0]?.failure.events.filter(({ text }) => text.includes('could leave'))).toEqual([]);
+    expect(summaries.filter(({ purpose }) => purpose === 'search')).toHaveLength(1);
+  });
+
   // Each mutant changes a call between the search and the machine.
   test.each<[string, string, (ask: CallCrashPoints) => CallCrashPoints]>([
     [

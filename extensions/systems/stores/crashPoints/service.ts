@@ -315,12 +315,8 @@ class CrashPointService implements CrashPointCalls {
     const model = disks[told]?.model;
     if (model === undefined) throw new RangeError('nothing was recorded');
     const { text, rule, operations } = explain(model, crashes[told] ?? NO_CRASH, ending.acknowledged);
-    const fate =
-      others === 'killed' && (told === focus || !hasLoss(focus))
-        ? 'were killed'
-        : others === 'killed'
-          ? 'were killed or lost power'
-          : 'lost power';
+    const killed = told === focus || !hasLoss(focus) ? 'were killed' : 'were killed or lost power';
+    const fate = others === 'killed' ? killed : 'lost power';
     const aftermath = withoutLeader ? `, and ${ending.leader} stayed down` : '';
     const beside = this.nodes.length > 1 ? ` (the other nodes ${fate} at that instant${aftermath})` : '';
     const isOnOnePath = found !== undefined && after === undefined && hasFailure(told);

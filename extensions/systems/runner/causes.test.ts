@@ -1,0 +1,68 @@
+/** A loss counts whichever scenario shows it, and is blamed on no harsher a fault than it needs. */
+import { expect, test } from 'vitest';
+import { forgetting } from '../testing/singleNode.ts';
+import { check, withVerdict } from '../testing/verdicts.ts';
+
+/** One write in the time of a slow disk, so that a load stays small. */
+function slowed<Driver extends ReturnType<typeof forgetting>>(driver: Driver): Driver {
+  const pause = () => new Promise((go) => setTimeout(go, 100));
+  return { ...driver, write: (id: string) => pause().then(() => driver.write(id)) };
+}
+
+test('a scenario that is about another promise still shows a loss', async () => {
+  const options = { scenarios: ['too many nodes crash'], shrinkExecutions: 0 };
+  const lossy = await check(() => slowed(forgetting(() => true)), options);
+  expect([lossy.verdict, withVerdict('fail', lossy)]).toEqual(['violates', ['DU-1']]);
+  const sound = await check(() => slowed(forgetting(() => false)), options);
+  expect(sound.verdict).toBe('conforms');
+  expect(withVerdict('pass', sound)).not.toContain('DU-1');
+});
+
+test.each([
+  ['nothing', []],
+  ['a kill', ['stop']],
+  ['a power loss', ['power']],
+])('a loss that needs %s is reported with just that', async (needs, faults) => {
+  const open = () => {
+    let hasLostPower = false;
+    const store = slowed(forgetting(() => needs === 'a kill' || hasLostPower));
+    const read = async () => (await store.read()).filter((id) => needs !== 'nothing' || id !== 'w12');
+    const cutPower = async () => {
+      hasLostPower = true;
+      await store.stop('a');
+    };
+    return { ...store, read, readNode: read, cutPower };
+  };
+  const { findings } = await check(open, { scenarios: ['all nodes lose power under load'], bail: true });
+  const steps = findings[0]?.scenario.steps.map((step) => step.do);
+  expect([...new Set(steps?.filter((step) => step === 'stop' || step === 'power'))]).toEqual(faults);
+});
+
+test('a store whose calls time out on one cluster gets no verdict, and has lost nothing', async () => {
+  let opened = 0;
+  const open = () => {
+    const store = slowed(forgetting(() => false));
+    const isFirst = ++opened === 1;
+    let isStarved = false;
+    const unlessStarved = async () => {
+      if (isStarved) await new Promise((_, fail) => setTimeout(() => fail(new Error('timeout')), 1000));
+    };
+    const read = () => unlessStarved().then(store.read);
+    const start = (node: string) => {
+      isStarved = isFirst;
+      return store.start(node);
+    };
+    return {
+      ...store,
+      fixedLeader: 'a',
+      start,
+      read,
+      readNode: read,
+      write: (id: string) => unlessStarved().then(() => store.write(id)),
+    };
+  };
+  const { verdict, properties, findings } = await check(open, { scenarios: ['all nodes crash under load'] });
+  expect(verdict).toBe('unknown');
+  expect(properties.map(({ reason }) => reason)).toContainEqual(expect.stringContaining('may have been too slow'));
+  expect(findings.map(({ failure }) => failure.property)).not.toContain('DU-1');
+});
