@@ -8,8 +8,8 @@ import { countOf } from '../../../model/util/lists.ts';
 import { counted } from '../../../model/util/words.ts';
 import { durations } from '../../host/durations.ts';
 
-/** Beyond this load for each core, a server gets less time than the doubled deadline of a confirmation makes up for. */
-const MOST_LOAD = 4;
+/** Beyond this load for each core, even the doubled deadline of a confirmation may be too short for a sound server. */
+const MOST_LOAD = 8;
 /** So many of the latest calls tell whether a system is silent. */
 const LATEST_CALLS = 16;
 

@@ -15,10 +15,10 @@ describe.runIf(await allowsFence())(
       ],
       [
         { ...sound, backup: 'echo Backup complete', list: 'ls $BACKUP_DIR | grep .' },
-        /the job reports success \(not even the first/,
+        /^run 1 reports success.* holds nothing \(not even the first/,
       ],
-      [archiveJob('tar -cf .new -T /dev/null'), /^snapshot 1 is listed, but cannot be restored.*not even the first/],
-      [archiveJob('tar -cz -C $SOURCE . | tr a b >.new'), /^snapshot 1 is listed, but cannot be restored/],
+      [archiveJob('tar -cf .new -T /dev/null'), /holds 1 \(not restorable\).*not even the first/],
+      [archiveJob('tar -cz -C $SOURCE . | tr a b >.new'), /holds 1 \(not restorable\).*gzip/],
     ])('is a finding (%#)', async (keys, message) => {
       expect(await outcomeOf(keys, 'a rotation')).toMatch(message);
     });
@@ -45,7 +45,7 @@ describe.runIf(await allowsFence())(
         return { ...driver, renewSource: (days: number) => driver.renewSource?.(days, 'missing') };
       };
       const { findings } = await checkSystem(withoutSource, { scenarios: ['a rotation'], bail: true, jobs: 1 });
-      expect(findings[0]?.failure.message).toContain('the job reports success');
+      expect(findings[0]?.failure.message).toContain('run 1 reports success');
     });
   },
 );
