@@ -30,7 +30,9 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
   const home = tempFolder();
   const sent = join(tempFolder(), 'sent');
   const reproduce = () => run(join(sent, 'reproduce.sh'));
+  const settings = join(sent, 'program', 'store.ini');
   let screen = '';
+  let copied: readonly string[] = [];
 
   beforeAll(async () => {
     writeFileSync(join(home, 'store.sh'), PROGRAM);
@@ -42,6 +44,8 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
     screen = (await tabletproof([...words, ...selection])).out;
     renameSync(/sh (\S+)\/reproduce\.sh/.exec(screen)?.[1] ?? '', sent);
     rmSync(home, { recursive: true });
+    copied = readdirSync(join(sent, 'program'));
+    writeFileSync(settings, '');
   }, 300_000);
 
   test('has its loss in the table, and its acknowledgements in the trace', () => {
@@ -50,12 +54,13 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
   });
 
   test('is shown to lose ids by a folder that has only its program, once the settings are supplied', () => {
-    expect(readdirSync(join(sent, 'program'))).toEqual(['store.sh']);
+    expect(copied).toEqual(['store.sh']);
+    rmSync(settings);
     expect(run(join(sent, 'reproduce.sh'), process.env)).toEqual({
       status: 2,
       text: expect.stringMatching(/file store.ini.*variable STORE_KEY/s),
     });
-    writeFileSync(join(sent, 'program', 'store.ini'), '');
+    writeFileSync(settings, '');
     expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^lost: \d+ of \d+ .* missing: w\d+/) });
   });
 

@@ -12,7 +12,8 @@ export interface AsWritten {
 
 const NAMING_VARIABLE = /(USER(NAME)?|DB|DATABASE|DB_NAME)$/;
 
-export async function asWritten(files: ComposeFiles): Promise<AsWritten> {
+/** The names alone, for which Compose need not be asked. */
+export function namesAsWritten(files: ComposeFiles): AsWritten {
   const project = files.allProfiles ?? files.project;
   const names = Object.entries(project.services).flatMap(([service, { environment = {} }]) =>
     Object.entries(environment).flatMap(([name, value]) => {
@@ -20,5 +21,11 @@ export async function asWritten(files: ComposeFiles): Promise<AsWritten> {
       return value && written?.includes('$') ? [[value, written] as const] : [];
     }),
   );
-  return { launchOf: await writtenLaunches({ ...files, project }), names: new Map(names) };
+  return { launchOf: () => undefined, names: new Map(names) };
+}
+
+/** The names and the commands. */
+export async function asWritten(files: ComposeFiles): Promise<AsWritten> {
+  const launchOf = await writtenLaunches({ ...files, project: files.allProfiles ?? files.project });
+  return { ...namesAsWritten(files), launchOf };
 }
