@@ -35,3 +35,14 @@ test('the first screen names a fault that was skipped', async () => {
   const { target, result } = await inFakeTime(() => searchSystem(open, options));
   expect(gapsIn(target, result)).toContain('the fault "power" of the backup (no loop devices)');
 });
+
+test('the power loss of a job whose backups turn out to go to a bucket is named, and holds up no verdict', async () => {
+  const open = (): Backups => ({
+    ...service(),
+    faults: ['power'],
+    crashDisk: async () => ({ states: 0, hasNoDisk: true, text: 'the backups go to a bucket' }),
+  });
+  const { verdict, unproven } = await check(open, { scenarios: ['stays for keepDays', 'the power fails'] });
+  const named = { bug: 'the power fails after a backup', obstacle: 'the backups go to a bucket' };
+  expect({ verdict, unproven }).toMatchObject({ verdict: 'conforms', unproven: [named] });
+});
