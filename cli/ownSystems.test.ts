@@ -12,7 +12,7 @@ const profile = profiles['documented-3.4'];
 
 async function failuresOf(system: Pick<PlainSystem, 'open' | 'config'>) {
   const adapter = plainAdapter(
-    { name: 'mine', capabilities: [...basics, 'crashBackend', 'restartBackend'], ...system },
+    { name: 'mine', capabilities: [...basics, 'crashBackend', 'restartBackend'], fakeTimers: true, ...system },
     profile,
   );
   const size = { seed: 1, runs: 5, length: 40, shrinkExecutions: 0, timeLimitMs: undefined, coverageFirst: false };
@@ -28,7 +28,7 @@ async function failuresOf(system: Pick<PlainSystem, 'open' | 'config'>) {
 
 /** Takes no load while the first replica of one of its tablets is down. */
 class WithoutFailover extends Store {
-  override apply(command: Command) {
+  override async apply(command: Command) {
     const isLeaderless =
       command.do === 'load' &&
       this.tablets.some(({ table, replicas }) => table === command.table && !replicas[0]?.backend.alive);
@@ -46,18 +46,18 @@ test('a system without failover conforms only if it declares that', { tags: 'lon
   );
 });
 
-/** A restarted backend is shown as alive at once, but serves only from the next wait on. */
+/** A restarted backend is shown as alive at once, but serves only a second later. */
 function rejoining(IsJoining: boolean): PlainSystem['open'] {
   return (topology) => {
     const [store, joining] = [new Store(topology), new Set<string>()];
     const apply = (command: Command) => {
       if (command.do === 'restartBackend') {
         joining.add(command.backend);
+        setTimeout(() => joining.delete(command.backend) && store.apply(command), 1000);
         return done;
       }
       if (command.do === 'crashBackend') joining.delete(command.backend);
-      if (command.do === 'advance' || command.do === 'heal')
-        for (const backend of joining) if (joining.delete(backend)) store.apply({ do: 'restartBackend', backend });
+      if (command.do === 'heal') joining.clear();
       return store.apply(command);
     };
     const observe = () => {

@@ -97,11 +97,7 @@ describe('a system with one subject', { tags: 'long' }, () => {
   });
 
   test('a rotator whose uploads are never seen unfinished or failed does not pass', async () => {
-    const atOnce = changed(
-      'retention',
-      '    // A deletion that',
-      "for (const job of this.#jobs.slice(-1)) if (job.state === 'UPLOADING') this.#finish(job);\n//",
-    );
+    const atOnce = changed('retention', 'await sleep(UPLOAD_MS);', '');
     const { code, out } = await certify(atOnce, ['--suite', 'retention', '--without', 'breakStore', ...fixedOnly]);
     expect([code, out.includes('add --without')], out).toEqual([2, false]);
     expect(out).toMatch(/^retention +unknown .*\s+\(SN-1,\s+SN-2\)/m);

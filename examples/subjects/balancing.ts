@@ -2,6 +2,7 @@ import { type Command, type Outcome, type PlainObservation, type Profile, plainA
 import { type Backend, basics, type Replica, type Tablet } from './quorum.ts';
 import { type Clone, DISK_BYTES, Scheduler } from './scheduler.ts';
 
+const INTERVAL_MS = 10_000;
 /** A backend is LOW or HIGH when its score is further than this from the average. */
 const THRESHOLD = 0.1;
 
@@ -11,7 +12,7 @@ function replicaOn({ replicas }: Tablet, backend: Backend): Replica | undefined 
 
 /** Moves one replica at a time from the fullest backend to the emptiest. Replace it with your own system. */
 class Balancer extends Scheduler {
-  override apply(command: Command): Outcome {
+  override async apply(command: Command): Promise<Outcome> {
     return command.do === 'addBackend' ? this.addBackend(command.backend) : super.apply(command);
   }
 
@@ -20,7 +21,7 @@ class Balancer extends Scheduler {
   }
 
   protected schedule(): void {
-    if (this.nowMs % 10_000 !== 0 || this.clones.size > 0) return;
+    if (this.clones.size > 0) return;
     const byLoad = [...this.backends].sort((one, other) => this.#count(one) - this.#count(other));
     const [emptiest, fullest] = [byLoad[0], byLoad.at(-1)];
     if (!emptiest || !fullest || this.#count(fullest) - this.#count(emptiest) < 2) return;
@@ -63,7 +64,8 @@ export default (profile: Profile) =>
       capabilities: [...basics, 'addBackend'],
       // Some tables then ask for tablets of unequal sizes, which matters once your rows take room.
       takesSkew: true,
-      open: (topology) => new Balancer(topology),
+      fakeTimers: true,
+      open: (topology) => new Balancer(topology, INTERVAL_MS),
     },
     profile,
   );

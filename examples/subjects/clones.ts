@@ -2,10 +2,11 @@ import { type Profile, plainAdapter } from 'tabletproof';
 import { basics, faults, soundReplicas, type Tablet } from './quorum.ts';
 import { type Clone, Scheduler } from './scheduler.ts';
 
+const INTERVAL_MS = 5000;
+
 /** A lagging replica catches up where it is, and a lost one is copied to another backend. Replace it with your own system. */
 class Repairer extends Scheduler {
   protected schedule(): void {
-    if (this.nowMs % 5000 !== 0) return;
     for (const tablet of this.tablets) if (!this.clones.has(tablet)) this.#repair(tablet);
   }
 
@@ -39,7 +40,8 @@ export default (profile: Profile) =>
     {
       name: 'my repairs',
       capabilities: [...basics, ...faults, 'stallClones'],
-      open: (topology) => new Repairer(topology),
+      fakeTimers: true,
+      open: (topology) => new Repairer(topology, INTERVAL_MS),
     },
     profile,
   );

@@ -2,6 +2,7 @@ import { type PlainObservation, type PlainTask, type Profile, plainAdapter } fro
 import { type Backend, basics, soundReplicas } from './quorum.ts';
 import { type Clone, Scheduler } from './scheduler.ts';
 
+const INTERVAL_MS = 5000;
 const SLOTS_PER_PATH = 2;
 
 /** Repairs that wait until both ends have a free slot. Replace it with your own system. */
@@ -19,7 +20,6 @@ class Throttled extends Scheduler {
   }
 
   protected schedule(): void {
-    if (this.nowMs % 5000 !== 0) return;
     for (const tablet of this.tablets.filter((each) => !this.clones.has(each))) {
       const sound = soundReplicas(tablet);
       const idle = tablet.replicas.filter(({ backend }) => this.#free(backend) > 0);
@@ -55,7 +55,8 @@ export default (profile: Profile) =>
     {
       name: 'my slots',
       capabilities: [...basics, 'failWrites', 'stallClones'],
-      open: (topology) => new Throttled(topology),
+      fakeTimers: true,
+      open: (topology) => new Throttled(topology, INTERVAL_MS),
     },
     profile,
   );
