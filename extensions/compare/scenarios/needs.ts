@@ -23,8 +23,8 @@ export function needsOf(edit: Edit, approaches: readonly Approach[], ran: Readon
   const entered = way.find(({ method }) => method.lines.some(({ probe }) => ran.has(probe)));
   const unentered = way.filter((_, nth) => entered === undefined || nth < way.indexOf(entered));
   const texts = [
-    ...(entered === undefined ? [] : textsAt(entered, obstaclesIn(entered, ran))),
     ...unentered.flatMap((each) => textsAt(each, [0])),
+    ...(entered === undefined ? [] : textsAt(entered, obstaclesIn(entered, ran))),
     ...textsAt(
       edit,
       edit.lines.map(({ number }) => number),

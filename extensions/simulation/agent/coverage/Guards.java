@@ -36,8 +36,8 @@ final class Guards {
     private Guards() throws IOException {}
 
     /**
-     * For stepping/guards.ts: a row with the name of each method, and then those of its guards, {@link Needs}, {@link Mentions}
-     * and {@link Modes}.
+     * For stepping/guards.ts: a row with the name of each method, and then those of its guards, {@link Needs},
+     * {@link Mentions} and {@link Modes}.
      * @param order a pattern for the classes that run only with shared data, and then the methods
      */
     static String text(String[] order) throws IOException, ReflectiveOperationException {

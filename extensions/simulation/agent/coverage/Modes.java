@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
@@ -19,10 +18,12 @@ import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Finds the code that a cluster with replicas cannot run, because every way to it asks for shared data. In doubt it can. */
+/** Finds the code that a cluster with replicas cannot run, since every way to it asks for shared data. */
 final class Modes implements Opcodes {
-    private static final Pattern ASKS_FOR_SHARED_DATA = Pattern.compile("is(SharedDataMode|CloudNative\\w*)");
-    private static final String ASKS_FOR_REPLICAS = "isSharedNothingMode";
+    /** The methods that tell the mode, and the constants with which it is compared. */
+    private static final Pattern ASKS_FOR_SHARED_DATA =
+            Pattern.compile(".*(\\.isSharedDataMode|\\.isCloudNative\\w*|/RunMode\\.SHARED_DATA)");
+    private static final Pattern ASKS_FOR_REPLICAS = Pattern.compile(".*(\\.isSharedNothingMode|/RunMode\\.SHARED_NOTHING)");
     /** A method to which more lead is used all over the frontend. */
     private static final int MOST_CALLERS = 200;
 
@@ -122,9 +123,8 @@ final class Modes implements Opcodes {
     }
 
     private void addSuccessors(Deque<AbstractInsnNode> open, AbstractInsnNode node) {
-        int opcode = node.getOpcode();
         if (node instanceof JumpInsnNode) {
-            Boolean jumps = opcode == GOTO ? Boolean.TRUE : jumpsWithReplicas(node);
+            Boolean jumps = node.getOpcode() == GOTO ? Boolean.TRUE : jumpsWithReplicas(node);
             if (!Boolean.FALSE.equals(jumps)) {
                 open.add(((JumpInsnNode) node).label);
             }
@@ -137,9 +137,14 @@ final class Modes implements Opcodes {
         } else if (node instanceof LookupSwitchInsnNode) {
             open.addAll(((LookupSwitchInsnNode) node).labels);
             open.add(((LookupSwitchInsnNode) node).dflt);
-        } else if (node.getNext() != null && opcode != ATHROW && (opcode < IRETURN || opcode > RETURN)) {
+        } else if (!endsMethod(node)) {
             open.add(node.getNext());
         }
+    }
+
+    private static boolean endsMethod(AbstractInsnNode node) {
+        int opcode = node.getOpcode();
+        return node.getNext() == null || opcode == ATHROW || opcode >= IRETURN && opcode <= RETURN;
     }
 
     /** Null unless the condition of the jump is a question for the mode. */
@@ -153,17 +158,13 @@ final class Modes implements Opcodes {
     }
 
     private Boolean answerWithReplicas(AbstractInsnNode question) {
-        if (question instanceof MethodInsnNode && ((MethodInsnNode) question).desc.endsWith(")Z")) {
-            String name = ((MethodInsnNode) question).name;
-            if (name.equals(ASKS_FOR_REPLICAS) || ASKS_FOR_SHARED_DATA.matcher(name).matches()) {
-                return name.equals(ASKS_FOR_REPLICAS);
-            }
-        } else if (question instanceof FieldInsnNode && ((FieldInsnNode) question).owner.endsWith("/RunMode")) {
-            String name = ((FieldInsnNode) question).name;
-            return name.startsWith("SHARED_") ? Boolean.valueOf(name.equals("SHARED_NOTHING")) : null;
-        } else if (question.getOpcode() == INSTANCEOF && sharedDataClasses.matcher(((TypeInsnNode) question).desc).find()) {
-            return false;
+        if (question.getOpcode() == INSTANCEOF) {
+            return sharedDataClasses.matcher(((TypeInsnNode) question).desc).find() ? Boolean.FALSE : null;
         }
-        return null;
+        String symbol = String.valueOf(Mentions.symbolOf(question));
+        if (ASKS_FOR_REPLICAS.matcher(symbol).matches()) {
+            return true;
+        }
+        return ASKS_FOR_SHARED_DATA.matcher(symbol).matches() ? Boolean.FALSE : null;
     }
 }
