@@ -9,7 +9,7 @@ import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
 import { clausesOfSubjects, isBaseSuite } from '../../properties/subjects.ts';
 import { type Case, needsOf } from '../../reports/expectations/cases.ts';
-import { drawnExercises, isDrawn } from '../../reports/expectations/exercises/drawn.ts';
+import { drawnClauses, drawnExercises, isDrawn } from '../../reports/expectations/exercises/drawn.ts';
 import { exercises } from '../../reports/expectations/exercises/exercises.ts';
 import { lawExercises } from '../../reports/expectations/exercises/laws.ts';
 import { indexFile, indexText } from '../../reports/expectations/pack.ts';
@@ -18,6 +18,7 @@ import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { counted } from '../../reports/text.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { caseTargetFor } from '../cases/targets.ts';
+import { tuneForShortRun } from '../compiling.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
@@ -75,6 +76,7 @@ async function generate(
   options: GenerateOptions,
   context: Context,
 ): Promise<number> {
+  if (!searches) tuneForShortRun();
   const isPack = names.length === 0;
   const isSelected = selector(options);
   const capabilities = await capabilitiesFor(options, context);
@@ -88,7 +90,7 @@ async function generate(
   const missing = found.filter((each) => 'reason' in each);
   const drafts = [
     ...found.flatMap((each): Draft[] => ('reason' in each ? [] : [{ ...each, file: `${each.mutant}.json` }])),
-    ...(isPack ? exerciseDrafts(options).filter(({ document }) => isSelected([], document.clauses)) : []),
+    ...(isPack ? exerciseDrafts(options, isSelected([], drawnClauses)).filter(({ document }) => isSelected([], document.clauses)) : []),
   ]
     .flatMap((draft) => (isPack ? forSubjects(draft, options.suite) : [draft]))
     // A runner does not ask its program whether it takes unequal tablets.
@@ -127,8 +129,8 @@ async function capabilitiesFor(
   return allowed(opened.adapter.capabilities);
 }
 
-function exerciseDrafts({ profile, seed, suite }: GenerateOptions): readonly Draft[] {
-  const scenarios = [...exercises(profile, seed), ...drawnExercises(profile, seed)].filter(
+function exerciseDrafts({ profile, seed, suite }: GenerateOptions, draws: boolean): readonly Draft[] {
+  const scenarios = [...exercises(profile, seed), ...(draws ? drawnExercises(profile, seed) : [])].filter(
     (each) => isOfBaseSuite(each, suite) || isAboutSubjects(each, suite),
   );
   return [

@@ -118,6 +118,7 @@ async function shortestOf(
     known,
     properties: judged,
     executions,
+    isHasty: options.shrinksOnlyFirst === true && options.shrinkExecutions === undefined && policy.repeatsExactly,
     endMs,
     onBetter,
     onOther,

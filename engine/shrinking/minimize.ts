@@ -13,6 +13,9 @@ import { ScenarioArbitrary } from './arbitrary.ts';
 import { budgetFor } from './budget.ts';
 import type { MinimizeOptions } from './options.ts';
 
+/** The last searches of the shrinker try a thousand candidates to save one command, which nobody at a keyboard wants to wait for. */
+const haste = { commands: 8, executionsInVain: 150 };
+
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: ScenarioFinding, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
@@ -22,7 +25,7 @@ export async function minimize(found: ScenarioFinding, options: MinimizeOptions)
 
 /** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
 function narrowed(options: MinimizeOptions, { failure }: ScenarioFinding): MinimizeOptions {
-  if (options.adapter.mode === 'async') return options;
+  if (options.adapter.mode === 'async' && options.isHasty !== true) return options;
   const needed = neededFor(failure.property, options.known);
   return { ...options, properties: options.properties.filter(({ id }) => needed.has(id)) };
 }
@@ -64,13 +67,18 @@ async function shrinkScenario(
   });
   const { most, isPromising, limitMs } = budgetFor(start, found, options);
   const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
+  let inVain = 0;
+  const isGoodEnough = (length: number): boolean =>
+    length <= (options.shortEnough ?? 0) ||
+    (options.isHasty === true && length <= haste.commands && inVain >= haste.executionsInVain);
   return shrink(withoutContext(start), {
     ...{ arbitrary, executions: options.executions, atOnce: most },
-    isDone: ({ commands }) => commands.length <= (options.shortEnough ?? 0) || isOver(endMs),
+    isDone: ({ commands }) => isGoodEnough(commands.length) || isOver(endMs),
     attempt: async (candidates) => {
       const tried = candidates.filter(({ value }) => isPromising(value));
       const failed = await Promise.all(tried.map(({ value }) => failsAgain(value, found, options)));
       const better = tried[failed.indexOf(true)];
+      inVain = better === undefined ? inVain + tried.length : 0;
       if (better !== undefined) options.onBetter?.(better.value);
       return { executions: tried.length, better };
     },

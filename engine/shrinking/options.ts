@@ -23,6 +23,8 @@ export interface MinimizeOptions {
   readonly ownCommands?: fc.Arbitrary<OwnCommand> | undefined;
   /** Shrinking ends as soon as the scenario has no more commands than this. */
   readonly shortEnough?: number;
+  /** Shrinking also ends when the scenario is short already, and many candidates in a row have been in vain. */
+  readonly isHasty?: boolean;
   /** Whether to leave out the trace and the timeline, which cost hundreds of executions. */
   readonly isUntold?: boolean;
   /** Told of every better scenario. */

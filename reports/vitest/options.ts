@@ -37,7 +37,7 @@ export interface ConformanceSettings {
   readonly bail?: boolean;
   /** So long the campaign may take, shrinking included; as long as it needs when absent. */
   readonly timeLimitMs?: number;
-  /** Executions that shrinking one failure may cost, 5,000 when absent. */
+  /** Executions that shrinking one failure may cost. When absent, a short scenario is shrunk only while that pays. */
   readonly shrinkExecutions?: number;
   /** The whole campaign must end within this time, 10 minutes when absent. */
   readonly timeoutMs?: number;

@@ -47,6 +47,10 @@ const WALKS_OF_A_SET = 3;
 
 const snapshotClauses = ['S03', 'S06', 'S07', 'S09'];
 const clauses = ['R05', 'R11', 'R12', 'R14', 'R29'];
+
+/** All that these scenarios can be about. Drawing them takes seconds, which a selection of other clauses can spare. */
+export const drawnClauses: readonly string[] = [...clauses, ...snapshotClauses];
+
 const suites: readonly Suite[] = ['replication', 'replication', 'balancing'];
 const WALKS = 36;
 const LENGTH = 100;
