@@ -48,7 +48,11 @@ function framesOf(stack = ''): readonly string[] {
 }
 
 function stacksOf(title: string, frames: readonly string[]): readonly Stack[] {
-  const shown = frames.filter((frame) => !isOfNode(frame) && !isOfKit(frame)).map(withRelativePath);
+  const named = frames.filter((frame) => !isOfNode(frame));
+  const first = named.findIndex((frame) => !isOfKit(frame));
+  // Whatever has called the kit is no part of the bug.
+  const end = named.findIndex((frame, nth) => nth > first && isOfKit(frame));
+  const shown = first < 0 ? [] : named.slice(first, end < 0 ? undefined : end).map(withRelativePath);
   return shown.length === 0 ? [] : [{ title, frames: shown }];
 }
 

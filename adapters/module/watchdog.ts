@@ -20,30 +20,32 @@ const HOOK = `tabletproof watchdog of ${import.meta.url}`;
 
 /** It is a text, because the thread must start alike from the sources and from the built kit. */
 const program = `
-const { workerData: { signs, hook, tickMs }, parentPort } = require('node:worker_threads');
-const { Session } = require('node:inspector');
-let last = 0;
-let isAsking = false;
-setInterval(() => {
-  const now = Atomics.load(signs, 0);
-  const isSilent = now !== 0 && now === last;
-  last = now;
-  if (!isSilent || isAsking) return;
-  isAsking = true;
-  const session = new Session();
-  session.connectToMainThread();
-  const leave = () => {
-    session.disconnect();
-    isAsking = false;
-  };
-  session.post('Runtime.evaluate', { expression: 'globalThis[Symbol.for(' + JSON.stringify(hook) + ')]()' }, (_, answer) => {
-    if (answer?.result?.value !== true) return leave();
-    session.post('Runtime.terminateExecution', () => {
-      leave();
-      parentPort.postMessage('ended');
+Promise.all([import('node:worker_threads'), import('node:inspector')]).then(([threads, { Session }]) => {
+  const { workerData: { signs, hook, tickMs }, parentPort } = threads;
+  let last = 0;
+  let isAsking = false;
+  setInterval(() => {
+    const now = Atomics.load(signs, 0);
+    const isSilent = now !== 0 && now === last;
+    last = now;
+    if (!isSilent || isAsking) return;
+    isAsking = true;
+    const session = new Session();
+    session.connectToMainThread();
+    const leave = () => {
+      session.disconnect();
+      isAsking = false;
+    };
+    const expression = 'globalThis[Symbol.for(' + JSON.stringify(hook) + ')]()';
+    session.post('Runtime.evaluate', { expression }, (_, answer) => {
+      if (answer?.result?.value !== true) return leave();
+      session.post('Runtime.terminateExecution', () => {
+        leave();
+        parentPort.postMessage('ended');
+      });
     });
-  });
-}, tickMs);
+  }, tickMs);
+});
 `;
 
 /** Its one number changes with each sign of life, and is 0 while no code of the user's is awaited. */

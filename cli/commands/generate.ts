@@ -90,7 +90,9 @@ async function generate(
   const missing = found.filter((each) => 'reason' in each);
   const drafts = [
     ...found.flatMap((each): Draft[] => ('reason' in each ? [] : [{ ...each, file: `${each.mutant}.json` }])),
-    ...(isPack ? exerciseDrafts(options, isSelected([], drawnClauses)).filter(({ document }) => isSelected([], document.clauses)) : []),
+    ...(isPack
+      ? exerciseDrafts(options, isSelected([], drawnClauses)).filter(({ document }) => isSelected([], document.clauses))
+      : []),
   ]
     .flatMap((draft) => (isPack ? forSubjects(draft, options.suite) : [draft]))
     // A runner does not ask its program whether it takes unequal tablets.

@@ -25,7 +25,7 @@ export async function minimize(found: ScenarioFinding, options: MinimizeOptions)
 
 /** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
 function narrowed(options: MinimizeOptions, { failure }: ScenarioFinding): MinimizeOptions {
-  if (options.adapter.mode === 'async' && options.isHasty !== true) return options;
+  if (options.adapter.mode === 'async') return options;
   const needed = neededFor(failure.property, options.known);
   return { ...options, properties: options.properties.filter(({ id }) => needed.has(id)) };
 }

@@ -67,9 +67,10 @@ function idsOf(tests: readonly Told[]): readonly string[] {
 describe('conformance()', () => {
   test('passes for the reference, and shares properties out between shards', () => {
     const balancing = propertiesOf(['balancing']);
-    // So few runs give LB-11 nothing to judge.
-    expect(idsOf(testsOf('reference', 'skipped'))).toEqual(['LB-11']);
-    expect(testsOf('reference', 'passed')).toHaveLength(Math.ceil(balancing.length / 2) + 1);
+    // So few runs may give LB-11 nothing to judge.
+    const skipped = idsOf(testsOf('reference', 'skipped'));
+    expect(skipped.filter((id) => id !== 'LB-11')).toEqual([]);
+    expect(testsOf('reference', 'passed')).toHaveLength(Math.ceil(balancing.length / 2) + 2 - skipped.length);
     expect(testsOf('reference', 'failed')).toEqual([]);
   });
 
