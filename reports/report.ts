@@ -21,6 +21,7 @@ import type {
 import type { Changes } from './cases/changes.ts';
 import { clip } from './text.ts';
 import { type ReportedSubject, reportedSubject, type ToleratedFailure, toleratedIn } from './tolerated.ts';
+import { version as kit } from './version.ts';
 
 /** Longest message of a target that is kept, in UTF-16 units. */
 export const MESSAGE_LENGTH = 20_000;
@@ -71,6 +72,8 @@ export interface UnconfirmedFailure extends Failure, Origin {
 export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
+  /** The version of the kit that wrote it. Absent in older files. */
+  readonly kit?: string;
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see its own verdict. */
   readonly verdict: CampaignResult['verdict'];
   /** False while the run goes on, and for ever when it was killed. */
@@ -123,6 +126,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
   return {
     kind: 'tabletproof-report',
     version: 1,
+    kit,
     verdict,
     complete,
     target,

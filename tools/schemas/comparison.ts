@@ -229,6 +229,7 @@ const code = closed<Code>({ methods: listOf(method), others: mapOf(count), atSta
 const comparison = closed<ComparisonDocument>({
   kind: exactly('tabletproof-comparison'),
   version: exactly(1),
+  kit: optional('The version of the kit that wrote it.', words),
   verdict: oneOf(comparisonVerdicts),
   reason: optional('Why there is no verdict, or why the search ended early.', words),
   base: words,

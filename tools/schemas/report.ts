@@ -268,6 +268,7 @@ const report = described(
     $schema: schemaLink,
     kind: exactly('tabletproof-report'),
     version: exactly(1),
+    kit: optional('The version of the kit that wrote it.', word),
     verdict: described(
       "Never 'conforms' with a baseline: read baseline.verdict then.",
       oneOf(['conforms', 'violates', 'unknown']),

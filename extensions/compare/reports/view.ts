@@ -1,5 +1,6 @@
 import { join, posix } from 'node:path';
 import { plain } from '../../../reports/text.ts';
+import { version as kit } from '../../../reports/version.ts';
 import type { CheckView, FindingView, ReportView, TraceView } from '../../../reports/view.ts';
 import { ANSWER, type ComparisonResult, isUnchecked, statesOf } from '../index.ts';
 import { type Entry, entriesOf, type SymptomText } from './entries.ts';
@@ -20,6 +21,8 @@ const rules = [
 export interface ComparisonDocument extends ComparisonResult {
   readonly kind: 'tabletproof-comparison';
   readonly version: 1;
+  /** The version of the kit that wrote it. Absent in older files. */
+  readonly kit?: string;
 }
 
 /** The view of a comparison, whose report is in the folder `out`. */
@@ -41,7 +44,7 @@ export function comparisonView(result: ComparisonResult, out: string): ReportVie
     suites: [{ name: 'compare', checks: [...runChecks(result, scope), ...entries.map(changeCheck)] }],
     rules,
     findings: entries.map((entry) => findingView(entry, out)),
-    document: (): ComparisonDocument => ({ kind: 'tabletproof-comparison', version: 1, ...result }),
+    document: (): ComparisonDocument => ({ kind: 'tabletproof-comparison', version: 1, kit, ...result }),
     page: () => comparisonPage(result, entries),
     summary: () => comparisonMarkdown(result, entries),
     traces: () => entries.flatMap((entry) => [entry, ...entry.others]).flatMap(targetTrace),
