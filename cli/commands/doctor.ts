@@ -91,9 +91,7 @@ async function runAll(
   const lines: Line[] = [];
   for (const [nth, { name, needs, run }] of checks.entries()) {
     if (isFailed(lines, needs)) continue;
-    const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${titleOf(name)}`, () =>
-      findingOf(run),
-    );
+    const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${name}`, () => findingOf(run));
     lines.push({ check: name, ...finding, found: redact(finding.found) });
   }
   return [...lines, ...notTried(checks, lines)];
@@ -122,15 +120,10 @@ async function findingOf(run: Check['run']): Promise<Finding> {
   }
 }
 
-/** JSON keeps the released name, by which scripts find that line. */
-function titleOf(check: string): string {
-  return check === 'not judged' ? 'not checked' : check;
-}
-
 function checksText(lines: readonly Line[]): string {
   const rows = lines.map(({ check, level, found, advice }) => [
     level,
-    titleOf(check),
+    check,
     advice === undefined ? found : `${found} (${advice})`,
   ]);
   return alignedTable(['result', 'check', 'found'], rows);

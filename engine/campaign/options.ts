@@ -69,8 +69,6 @@ export interface CampaignOptions extends Campaign {
   readonly runElsewhere?: Pool['run'];
   /** For a steered target: generates scenarios in another thread. The result is the same. */
   readonly generator?: RemoteGenerator;
-  /** @deprecated Has no effect: the coverage of a target steers no campaign. */
-  readonly unsteeredRuns?: number;
   /** The part of the jobs to do; all of them when absent. */
   readonly shard?: Shard;
   /** How far an earlier process has come with the same campaign. */

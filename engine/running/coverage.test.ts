@@ -42,11 +42,7 @@ async function campaign(jobs: number, more: Partial<CampaignOptions> = {}, hasPr
 test('coverage is counted and changes no scenario, and both are the same for any jobs and after a checkpoint', {
   tags: 'long',
 }, async () => {
-  const [alone, together, unmeasured] = [
-    await campaign(1),
-    await campaign(3, { unsteeredRuns: 0 }),
-    await campaign(1, {}, false),
-  ];
+  const [alone, together, unmeasured] = [await campaign(1), await campaign(3), await campaign(1, {}, false)];
   expect(alone.result.branches).toEqual({ reached: alone.reached.size, total: kinds.length });
   expect(unmeasured.result.branches).toBeUndefined();
   expect(unmeasured.played).toEqual(alone.played);

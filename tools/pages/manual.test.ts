@@ -20,9 +20,6 @@ const FORMATS_PAGE = 'fixtures/released/README.md';
 
 const docs = pages.filter(({ path }) => path.startsWith('docs/'));
 
-/** These pages only point to their successors, because messages of released kits name them. */
-const pointers = ['docs/targets/frontend.md', 'docs/targets/mysql.md'];
-
 /** The index of the part of the documentation to which a page belongs. */
 function indexOf(path: string): string {
   const part = ['docs/starrocks/', 'docs/starrocksManual/'].find((folder) => path.startsWith(folder));
@@ -45,7 +42,7 @@ test('the README counts the bugs as their generated list does', () => {
 test('the index of each part links all its pages', () => {
   const lists = (index: string, path: string): boolean =>
     path === index || textOf(index).includes(`](${relative(dirname(index), path)})`);
-  const unlisted = docs.filter(({ path }) => !pointers.includes(path) && !lists(indexOf(path), path));
+  const unlisted = docs.filter(({ path }) => !lists(indexOf(path), path));
   expect(unlisted.map(({ path }) => path)).toEqual([]);
 });
 
@@ -72,8 +69,6 @@ test.each([
   'docs/reference/sqlTargets.md',
   'docs/reference/typescript.md',
   'docs/starrocks/releases.md',
-  'docs/targets/frontend.md',
-  'docs/targets/mysql.md#rights',
 ])('%s stays where it is', (place) => {
   const [path = '', section] = place.split('#');
   expect(textOf(path)).toMatch(/^# /);
