@@ -5,7 +5,7 @@ import type { Capability } from './contract/capabilities.ts';
 import type { Code, Hits, Method, SeedCorpus } from './contract/coverage.ts';
 import type { Details } from './contract/details.ts';
 import type { Surroundings } from './contract/guards.ts';
-import type { Handover, HandoverOrder } from './contract/handover.ts';
+import type { Handover, HandoverRequest } from './contract/handover.ts';
 import type { Inspection, TrailReader } from './contract/inspection.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
@@ -57,7 +57,7 @@ export interface AsyncSession {
    */
   inspect?(isLast: boolean): Promise<Inspection>;
   /** Asked right before a change of the leader, to try an upgrade. Undefined if the metadata cannot be written or read apart from the leader. */
-  handOver?(order: HandoverOrder): Promise<Handover | undefined>;
+  handOver?(order: HandoverRequest): Promise<Handover | undefined>;
   /** A stepped system takes its free choices in another way from now on: one for each number from 1. */
   reschedule?(schedule: number): Promise<void>;
   /**

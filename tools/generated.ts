@@ -3,11 +3,11 @@ import { renderBugs } from './bugs/render.ts';
 import { renderAction } from './renderAction.ts';
 import { renderContainers } from './renderContainers.ts';
 import { renderFixedScenarios } from './renderFixedScenarios.ts';
+import { renderLayers } from './renderLayers.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderProfiles } from './renderProfiles.ts';
 import { renderProperties } from './renderProperties.ts';
 import { renderRecognition, renderReleases } from './renderReleases.ts';
-import { renderRooms } from './renderRooms.ts';
 import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { backupJobSchema } from './schemas/backupJob.ts';
@@ -82,5 +82,5 @@ export const generatedPages: readonly GeneratedPage[] = [
   watchSchema,
   // Users find it beside the other schemas, from where an adapter may not import.
   { path: 'adapters/stdio/stdio-answer.schema.json', render: stdioAnswerSchema.render },
-  { path: 'tools/rooms.json', render: renderRooms },
+  { path: 'tools/layers.json', render: renderLayers },
 ];

@@ -23,7 +23,7 @@ export interface MetadataReading {
 }
 
 /** What a build is to do before its leader changes. */
-export interface HandoverOrder {
+export interface HandoverRequest {
   /** What another build has written at this point of the same scenario. Without it, the build takes its own. */
   readonly metadata?: string | undefined;
   /** From which form of that the new leader starts. Without one, the metadata is only read. */

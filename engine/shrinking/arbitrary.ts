@@ -7,10 +7,10 @@ import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
 import { sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
+import { candidatesOf } from './candidates/positions.ts';
 import { shrinking } from './candidates/shrink.ts';
 import { simplerTopologies } from './candidates/simpler/simplerTopologies.ts';
 import { shrinkingInSteps } from './candidates/stepped.ts';
-import { candidatesOf } from './candidates/turns.ts';
 
 /** One in so many commands is followed by one of the user's own. */
 const OWN_ONE_IN = 8;

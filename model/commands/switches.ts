@@ -34,7 +34,7 @@ type EffectOn<Hit> = { [Each in Effect]: (typeof effects)[Each]['hits'] extends 
 export type Obeys<Hit extends Activity, Named extends Record<EffectOn<Hit>, true>> = Named;
 
 /** How often a command is drawn for each suite, compared with the others. */
-export type SuiteWeights = readonly [replication: number, operations: number, balancing: number];
+export type SuiteWeights = Readonly<Record<'replication' | 'operations' | 'balancing', number>>;
 
 /** All that is particular to one switch. */
 export interface Switch {
@@ -57,7 +57,7 @@ export const switches = {
     on: (backend) => `let writes to ${backend} fail`,
     off: (backend) => `let writes to ${backend} work again`,
     effects: ['writes fail'],
-    weight: [6, 5, 1],
+    weight: { replication: 6, operations: 5, balancing: 1 },
     isPerTablet: true,
   },
   failClones: {
@@ -65,7 +65,7 @@ export const switches = {
     on: (backend) => `let clones to and from ${backend} fail`,
     off: (backend) => `let clones to and from ${backend} work again`,
     effects: ['clones fail'],
-    weight: [3, 4, 1],
+    weight: { replication: 3, operations: 4, balancing: 1 },
     isPerTablet: true,
   },
   // Not per tablet, because stalled clones take the slots of all.
@@ -74,14 +74,14 @@ export const switches = {
     on: (backend) => `stall clones to ${backend}`,
     off: (backend) => `let clones to ${backend} go on`,
     effects: ['clones stall'],
-    weight: [4, 4, 2],
+    weight: { replication: 4, operations: 4, balancing: 2 },
   },
   stallPublish: {
     description: 'Keeps a backend from publishing, or ends that.',
     on: (backend) => `stall publishing on ${backend}`,
     off: (backend) => `let ${backend} publish again`,
     effects: ['publish stalls'],
-    weight: [2, 1, 1],
+    weight: { replication: 2, operations: 1, balancing: 1 },
     isPerTablet: true,
   },
   repeatReports: {
@@ -89,7 +89,7 @@ export const switches = {
     on: (backend) => `let ${backend} report finished clones twice`,
     off: (backend) => `let ${backend} report finished clones once again`,
     effects: ['clone answers repeated'],
-    weight: [1, 0, 1],
+    weight: { replication: 1, operations: 0, balancing: 1 },
     isPerTablet: true,
   },
   delayReports: {

@@ -15,6 +15,7 @@ export function caseJson(report: CaseReport): Report {
   return {
     kind: 'tabletproof-report',
     version: 1,
+    ...(record.kit !== undefined && { kit: record.kit }),
     ...verdictsOf(report.verdict, record.baseline === undefined ? undefined : { target: record.baseline }),
     ...{ complete, target: record.target, profile: 'documented', seed: record.seed, runs, commands: steps },
     ...(subjects.length > 0 && { subjects }),

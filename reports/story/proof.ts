@@ -1,3 +1,4 @@
+/** Chooses the few rows of the target's state that prove a finding, and the columns to mark in them. */
 import { isDeepStrictEqual } from 'node:util';
 import { type Cells, type Comparison, differs } from './comparison.ts';
 import type { ComparedFrame, Course } from './course.ts';
@@ -79,13 +80,14 @@ function chosen(rows: readonly Proof[], topic: Topic, isChief: boolean): readonl
   const current = pool.filter((row) => row.subject !== 'task' || news.includes(row));
   const likely = current.length > 0 ? current : isChief ? pool.slice(-MOST.chief) : [];
   const quoted = likely.filter((row) => row.subject === 'task' && quotedIn(row, topic) > 0);
-  const rankOf = (row: Proof): number =>
-    4 * (timesNamed(row, topic) + quotedIn(row, topic)) +
-    2 * Number(row.seen?.State === 'RUNNING' || isAiling(row)) +
-    Number(isNews(row));
-  return (quoted.length > 0 ? quoted : likely)
-    .toSorted((left, right) => rankOf(right) - rankOf(left))
-    .slice(0, isChief ? MOST.chief : MOST.other);
+  const mentionsOf = (row: Proof): number => timesNamed(row, topic) + quotedIn(row, topic);
+  const isConspicuous = (row: Proof): boolean => row.seen?.State === 'RUNNING' || isAiling(row);
+  // What the finding mentions most comes first, then running tasks and unhealthy replicas, and then what has just changed.
+  const byRelevance = (left: Proof, right: Proof): number =>
+    mentionsOf(right) - mentionsOf(left) ||
+    Number(isConspicuous(right)) - Number(isConspicuous(left)) ||
+    Number(isNews(right)) - Number(isNews(left));
+  return (quoted.length > 0 ? quoted : likely).toSorted(byRelevance).slice(0, isChief ? MOST.chief : MOST.other);
 }
 
 function isAiling({ subject, seen }: Proof): boolean {

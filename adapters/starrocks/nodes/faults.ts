@@ -1,3 +1,4 @@
+/** Carries out the fault commands of a scenario on the machines of a cluster that the kit has started, and remembers what `heal` must end. */
 import { isSwitch } from '../../../model/commands/faults.ts';
 import type { FaultSwitch } from '../../../model/commands/switches.ts';
 import type { Command, CommandKind } from '../../../model/scenario.ts';
@@ -11,7 +12,7 @@ export type Outage = 'kill' | 'pause' | 'disconnect';
 export const delays = ['delayTasks', 'delayAnswers', 'stallAlters'] as const;
 
 /** The beginning or the end of a fault that lasts. */
-export interface Turn {
+export interface FaultChange {
   readonly host: string;
   readonly name: FaultSwitch | (typeof delays)[number];
   readonly on: boolean;
@@ -25,8 +26,8 @@ export interface Machines {
   readonly switches: readonly FaultSwitch[];
   takeAway(host: string, outage: Outage): Promise<void>;
   bringBack(host: string, outage: Outage): Promise<void>;
-  /** The fault outlasts an outage. */
-  turn(turn: Turn): Promise<void>;
+  /** Turns a fault on or off. It stays on while its backend is away. */
+  turn(change: FaultChange): Promise<void>;
   /** @throws TargetError with its log for a node that has ended by itself */
   expectRunning(): Promise<void>;
 }
@@ -35,8 +36,8 @@ export interface Machines {
 export interface NodeFaultOptions {
   /** What `crashBackend` does to b1, b2, ..., again from the first after the last. So a scenario that is run again sees the same. */
   readonly outages: readonly Outage[];
-  /** What makes the faults, in words for a message that asks to correct it. */
-  readonly means: string;
+  /** How error messages call whatever makes the faults, such as "the build in the folder". */
+  readonly injectorName: string;
   readonly changeLeader?: () => Promise<void>;
 }
 
@@ -46,7 +47,7 @@ export class NodeFaults implements FaultInjector {
   readonly #machines: Machines;
   readonly #options: NodeFaultOptions;
   readonly #away = new Map<string, Outage>();
-  readonly #turnedOn: Turn[] = [];
+  readonly #turnedOn: FaultChange[] = [];
 
   constructor(machines: Machines, options: NodeFaultOptions) {
     const ofLeader = options.changeLeader === undefined ? [] : (['changeLeader'] as const);
@@ -69,7 +70,7 @@ export class NodeFaults implements FaultInjector {
   }
 
   async heal(): Promise<void> {
-    for (const turn of this.#turnedOn.splice(0)) await this.#machines.turn({ ...turn, on: false });
+    for (const change of this.#turnedOn.splice(0)) await this.#machines.turn({ ...change, on: false });
     await Promise.all([...this.#away.keys()].map((host) => this.#restart(host)));
     await this.confirm();
   }
@@ -85,18 +86,19 @@ export class NodeFaults implements FaultInjector {
   }
 
   meansOf(): string {
-    return this.#options.means;
+    return this.#options.injectorName;
   }
 
-  #turn(turn: Turn): Promise<void> {
-    if (turn.on) this.#turnedOn.push(turn);
-    return this.#machines.turn(turn);
+  #turn(change: FaultChange): Promise<void> {
+    if (change.on) this.#turnedOn.push(change);
+    return this.#machines.turn(change);
   }
 
-  async #crash({ host, name, isCrowded }: FaultyBackend): Promise<void> {
+  async #crash({ host, name, isCrowded: isSharedByScenarios }: FaultyBackend): Promise<void> {
     if (this.#away.has(host)) return;
-    // Calls of a backend that is silent hang for minutes. Those of a whole batch would take all threads of the other backends.
-    const outages = isCrowded === true ? [] : this.#options.outages;
+    // Calls to a frozen or disconnected backend hang for minutes. Where many scenarios share the cluster, those calls would take all
+    // threads of the other backends, so the backend is killed instead.
+    const outages = isSharedByScenarios === true ? [] : this.#options.outages;
     const outage = outages[(Number(/\d+$/.exec(name)) - 1) % outages.length] ?? 'kill';
     this.#away.set(host, outage);
     await this.#machines.takeAway(host, outage);

@@ -1,18 +1,19 @@
 import { definedKinds, definitionOf } from '../../../model/commands/definitions.ts';
+import type { SuiteWeights } from '../../../model/commands/switches.ts';
 import type { Weights } from '../walking/generators.ts';
 
 /** Loads and faults, and reads of single replicas, by which copies are judged. */
-export const replicationWeights = column(0);
+export const replicationWeights = weightsOf('replication');
 /** Damage to be shown, tasks that wait, and the statements themselves. */
-export const operationsWeights = column(1);
+export const operationsWeights = weightsOf('operations');
 /** Disks that fill, backends that come, long times, and little else. */
-export const balancingWeights = column(2);
+export const balancingWeights = weightsOf('balancing');
 
-function column(nth: 0 | 1 | 2): Weights {
+function weightsOf(suite: keyof SuiteWeights): Weights {
   return Object.fromEntries(
     definedKinds.flatMap((kind) => {
       const { weight } = definitionOf(kind);
-      return typeof weight === 'object' ? [[kind, weight[nth]]] : [];
+      return typeof weight === 'object' ? [[kind, weight[suite]]] : [];
     }),
   );
 }

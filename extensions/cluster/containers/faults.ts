@@ -68,7 +68,10 @@ export function containerFaults(client: EngineCalls, cluster: FaultyCluster): Fa
       members.filter((member) => !away.has(member)),
     );
   const means = 'the definition of the containers';
-  const ofBackends = new NodeFaults(machinesOf(cluster, { away, crash, restart, confirm }), { outages, means });
+  const ofBackends = new NodeFaults(machinesOf(cluster, { away, crash, restart, confirm }), {
+    outages,
+    injectorName: means,
+  });
   const startFrontend = async ({ frontend, frontendAnswers }: SharedDataNodes): Promise<void> => {
     if (!away.has(frontend)) return;
     await restart(killed(frontend));

@@ -25,7 +25,11 @@ export interface ClusterOptions extends LiveOptions {
 export async function adapterOn(cluster: Cluster, options: ClusterOptions): Promise<AsyncAdapter> {
   const { supervisor, frontends, backends } = cluster;
   const changeLeader = (): Promise<void> => frontends.changeLeader();
-  const faults = new NodeFaults(backends, { outages: options.outages, means: 'the build in the folder', changeLeader });
+  const faults = new NodeFaults(backends, {
+    outages: options.outages,
+    injectorName: 'the build in the folder',
+    changeLeader,
+  });
   try {
     await frontends.warmUp();
     return await connectLive(frontends.targetOn(), {

@@ -1,6 +1,6 @@
 import { GoneError } from '../../../adapters/adapter.ts';
 import { patiently } from '../../../adapters/starrocks/live/patience.ts';
-import type { Machines, Outage, Turn } from '../../../adapters/starrocks/nodes/faults.ts';
+import type { FaultChange, Machines, Outage } from '../../../adapters/starrocks/nodes/faults.ts';
 import { switchKinds } from '../../../model/commands/switches.ts';
 import type { DiskSpec } from '../../../model/scenario.ts';
 import { BOOT_MS } from '../../simulation/launching/started.ts';
@@ -65,7 +65,7 @@ export class Backends implements Machines {
     else await this.#partitions.cut(host, []);
   }
 
-  async turn({ tabletIds, ...turn }: Turn): Promise<void> {
+  async turn({ tabletIds, ...turn }: FaultChange): Promise<void> {
     await this.#supervisor.order('turn', { ...turn, tabletIds: tabletIds?.map(Number) });
   }
 

@@ -1,8 +1,8 @@
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
 import { ShrinkableCase, shrink, withoutContext } from '../../../engine/search/index.ts';
 import { isOver } from '../../../engine/search/pacing/timeLimit.ts';
+import { candidatesOf } from '../../../engine/shrinking/candidates/positions.ts';
 import type { shrinking } from '../../../engine/shrinking/candidates/shrink.ts';
-import { candidatesOf } from '../../../engine/shrinking/candidates/turns.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 
 /** How scenarios are shrunk, and what that may cost. */

@@ -4,7 +4,7 @@ import {
   allowsHandover,
   type Details,
   type Handover,
-  type HandoverOrder,
+  type HandoverRequest,
   type Hits,
   TargetError,
   type Trail,
@@ -44,7 +44,7 @@ export interface ExecutionOrder {
   /** A stepped build runs it on a process that has run nothing before. */
   readonly isFresh?: boolean;
   /** Carried out before the first change of the leader. */
-  readonly handover?: HandoverOrder;
+  readonly handover?: HandoverRequest;
 }
 
 /** What it has shown, as plain data. */
@@ -175,7 +175,7 @@ function detailed(adapter: AsyncAdapter, steps: number, details: Details[]): Asy
 /** Carries out the order before the first change of the leader, and adds its result to a list. */
 function handingOver(
   adapter: AsyncAdapter,
-  order: HandoverOrder | undefined,
+  order: HandoverRequest | undefined,
   results: (Handover | undefined)[],
 ): AsyncAdapter {
   if (order === undefined) return adapter;

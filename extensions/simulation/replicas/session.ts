@@ -2,7 +2,7 @@ import {
   type Audit,
   type Details,
   type Handover,
-  type HandoverOrder,
+  type HandoverRequest,
   type Inspection,
   mayStayOpen,
   type Observation,
@@ -186,7 +186,7 @@ export class SteppedSession {
   }
 
   /** Writes or reads metadata for the next leader. */
-  async handOver(order: HandoverOrder): Promise<Handover | undefined> {
+  async handOver(order: HandoverRequest): Promise<Handover | undefined> {
     const version = versionOf(await frontendsOf(this.#jvm.readingWire));
     const handed = await handOver(this.#jvm.simulation, order);
     this.#hasAdopted = handed?.isAdopted === true;

@@ -24,7 +24,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     description: 'Makes another FE the leader (R22).',
     members: {},
     traits: ['wholeCluster'],
-    weight: [1, 2, 1],
+    weight: { replication: 1, operations: 2, balancing: 1 },
     words: () => 'change the leader',
     simpler: none,
     record: (_, { ledger, seen }) => {
@@ -44,7 +44,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
       isUnmodelled: optional('Only the checks that need no model go on after it.', exactly(true)),
     },
     traits: ['wholeCluster'],
-    weight: [2, 3, 9],
+    weight: { replication: 2, operations: 3, balancing: 9 },
     words: (command) => `set ${command.name} to ${quoted(command.value)}`,
     simpler: simplerConfig,
     record: (command, { ledger, seen }) => {
@@ -69,7 +69,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
       ),
     },
     traits: ['quiet', 'ownTables', 'mayStayOpen', 'unseen'],
-    weight: [27, 28, 38],
+    weight: { replication: 27, operations: 28, balancing: 38 },
     words: (command) =>
       `${command.own === undefined ? '' : `do ${JSON.stringify(command.own)}, then `}${waitWords(command)}`,
     simpler: shorter,
@@ -82,7 +82,7 @@ export const clusterCommands: Definitions<'changeLeader' | 'setConfig' | 'advanc
     description: 'Ends every fault.',
     members: {},
     traits: ['wholeCluster'],
-    weight: [3, 3, 4],
+    weight: { replication: 3, operations: 3, balancing: 4 },
     words: () => 'end every fault',
     simpler: none,
     record: (_, { ledger }) => {

@@ -25,7 +25,7 @@ export const damageCommands: Definitions<
     },
     traits: [],
     isFault: true,
-    weight: [3, 4, 3],
+    weight: { replication: 3, operations: 4, balancing: 3 },
     words: (command) =>
       `${command.leavesRuin === true ? 'ruin' : 'lose'} the replica of ${tabletText(command)} on ${command.backend}`,
     mark: () => momentary('data lost'),
@@ -56,7 +56,7 @@ export const damageCommands: Definitions<
     members: onReplica,
     traits: ['unseen'],
     isFault: true,
-    weight: [6, 1, 0],
+    weight: { replication: 6, operations: 1, balancing: 0 },
     words: (command) => `compact the replica of ${tabletText(command)} on ${command.backend}`,
     simpler: inFirstBucket,
     // A backend may merge what it has of committed loads as well.
@@ -71,7 +71,7 @@ export const damageCommands: Definitions<
     members: onDisk,
     traits: ['wholeCluster'],
     isFault: true,
-    weight: [1, 1, 1],
+    weight: { replication: 1, operations: 1, balancing: 1 },
     words: ({ disk, backend }) => `let disk ${disk} of ${backend} fail`,
     mark: ({ disk }) => momentary(`disk ${disk} fails`),
     simpler: onFirstDisk,
@@ -89,7 +89,7 @@ export const damageCommands: Definitions<
     members: onDisk,
     traits: ['wholeCluster'],
     isFault: true,
-    weight: [2, 2, 3],
+    weight: { replication: 2, operations: 2, balancing: 3 },
     words: ({ disk, backend }) => `replace disk ${disk} of ${backend}`,
     simpler: onFirstDisk,
     record: ({ backend, disk }, { ledger }) => ledger.spoiledBytes?.delete(`${backend}/${disk}`),
@@ -104,7 +104,7 @@ export const damageCommands: Definitions<
     },
     traits: ['wholeCluster'],
     isFault: true,
-    weight: [3, 1, 8],
+    weight: { replication: 3, operations: 1, balancing: 8 },
     words: ({ isData, usedBytes, disk, backend }) =>
       `let ${isData === true ? 'other tables' : 'others'} use ${bytesText(usedBytes)} of disk ${disk} of ${backend}`,
     simpler: (command) => [

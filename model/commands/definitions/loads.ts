@@ -17,7 +17,7 @@ export const loadCommands: Definitions<
     description: 'A whole load: plan, write, commit, publish (R02).',
     members: { load: name, table: tableName, partitions: names },
     traits: ['ownTables', 'reachesBackends', 'mayStayOpen'],
-    weight: [18, 10, 12],
+    weight: { replication: 18, operations: 10, balancing: 12 },
     words: (command) => `write ${command.load} to ${command.table} (${command.partitions.join(', ')})`,
     simpler: intoOnePartition,
     record: (command, history) => {
@@ -36,7 +36,7 @@ export const loadCommands: Definitions<
     description: 'Plans a load and writes it, without committing.',
     members: { load: name, table: tableName, partitions: names },
     traits: ['reachesBackends'],
-    weight: [6, 2, 3],
+    weight: { replication: 6, operations: 2, balancing: 3 },
     words: (command) => `begin write ${command.load} to ${command.table} (${command.partitions.join(', ')})`,
     simpler: intoOnePartition,
     record: (command, history) => {
@@ -68,7 +68,7 @@ export const loadCommands: Definitions<
     description: 'Commits a load that was begun.',
     members: { load: name },
     traits: ['reachesBackends', 'mayStayOpen'],
-    weight: [8, 3, 5],
+    weight: { replication: 8, operations: 3, balancing: 5 },
     words: (command) => `commit write ${command.load}`,
     simpler: none,
     record: ({ load }, history) => {
@@ -88,7 +88,7 @@ export const loadCommands: Definitions<
     description: 'Gives up a load that was begun.',
     members: { load: name },
     traits: [],
-    weight: [2, 1, 1],
+    weight: { replication: 2, operations: 1, balancing: 1 },
     words: (command) => `abort write ${command.load}`,
     simpler: none,
     record: ({ load }, { ledger }) => {
@@ -101,7 +101,7 @@ export const loadCommands: Definitions<
     description: 'Reads a whole table.',
     members: { table: tableName },
     traits: ['quiet', 'ownTables', 'reachesBackends', 'mayStayOpen'],
-    weight: [7, 1, 2],
+    weight: { replication: 7, operations: 1, balancing: 2 },
     words: ({ table }) => `query ${table}`,
     simpler: none,
     record: recordRead,
@@ -111,7 +111,7 @@ export const loadCommands: Definitions<
     description: 'Reads one replica.',
     members: onReplica,
     traits: ['quiet', 'ownTables', 'reachesBackends', 'mayStayOpen'],
-    weight: [8, 1, 6],
+    weight: { replication: 8, operations: 1, balancing: 6 },
     words: (command) => `read the replica of ${tabletText(command)} on ${command.backend}`,
     simpler: inFirstBucket,
     record: recordRead,

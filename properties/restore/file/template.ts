@@ -1,3 +1,7 @@
+/**
+ * StarRocks' documentation of cluster snapshots ends with an appendix that has a template of `cluster_snapshot.yaml`. It is all that the
+ * documentation says about the form of that file.
+ */
 import { at, itemsOf, type Written } from './edits.ts';
 
 /** The keys of the properties that the template gives a volume of each type. */
@@ -7,8 +11,8 @@ export const templateKeys = {
 } as const;
 
 /**
- * Whether a good document is the template of the Appendix with other values, perhaps without the sections of nodes. Only such a file
- * must be accepted: the page says nothing of one without a snapshot, of empty lists, of slashes behind the path, or of other properties.
+ * Whether a valid file is that template with other values, perhaps without the sections of nodes. Only such a file must be accepted:
+ * the documentation says nothing of one without a snapshot, of empty lists, of slashes behind the path, or of other properties.
  */
 export function isLikeTemplate({ cluster_snapshot, frontends, compute_nodes, storage_volumes }: Written): boolean {
   const path = at(cluster_snapshot, ['cluster_snapshot_path']);

@@ -1,7 +1,7 @@
 import {
   type Details,
   type Handover,
-  type HandoverOrder,
+  type HandoverRequest,
   type Observation,
   TargetError,
 } from '../../../../adapters/adapter.ts';
@@ -123,7 +123,7 @@ export class SteppedCluster implements SharedCluster {
   }
 
   /** Writes or reads metadata. A leader starts from it only by a restore, since the star manager has metadata too. */
-  async handOver({ metadata }: HandoverOrder): Promise<Handover | undefined> {
+  async handOver({ metadata }: HandoverRequest): Promise<Handover | undefined> {
     const { simulation, readingWire } = this.leader.jvm;
     this.#imported = metadata === undefined ? undefined : exportIn(metadata);
     const version = versionOf(await frontendsOf(readingWire));

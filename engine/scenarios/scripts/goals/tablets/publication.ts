@@ -1,3 +1,8 @@
+/**
+ * Scripted scenarios in which committed loads are published late. Each function gets a `Cast`: the names of all backends, two of them
+ * (`one` and `other`) to aim faults at, and the target's timings. `ifAble` leaves out the commands that the target lacks, and `expecting`
+ * marks the commands after which the named situation must have been seen.
+ */
 import {
   crash,
   heal,
@@ -18,7 +23,7 @@ import { hasLeaving } from './removal.ts';
 const publication = about('publication of loads');
 
 /** More repairs than SC-26 and SC-28 let pass before they call a replica neglected. */
-const TURNS = 7;
+const REPAIR_ROUNDS = 7;
 
 /** A load is committed while no backend publishes it, until they all do. */
 export function latePublication({ all, profile }: Cast): Script {
@@ -88,7 +93,7 @@ export function twoLaggingReplicas(cast: Cast): Script {
     { do: 'restartBackend', backend: one },
     expecting(
       about('incremental or full clone')('two replicas of a tablet lag', 'SC-26'),
-      ...times(TURNS, [wait(startMs(profile))]),
+      ...times(REPAIR_ROUNDS, [wait(startMs(profile))]),
     ),
   ];
 }

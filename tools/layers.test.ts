@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { folderOrders } from './renderRooms.ts';
+import { folderOrders } from './renderLayers.ts';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const rooms = [
+const layers = [
   'model',
   'adapters',
   'properties',
@@ -31,9 +31,9 @@ const forbidden: readonly Planted[] = [
   ['model/c.ts', 'fast-check'],
   ['model/c.test.ts', 'node:fs'],
   ['adapters/a.ts', '../properties/questions/property.ts'],
-  ...rooms
-    .slice(0, rooms.indexOf('extensions'))
-    .map((room): Planted => [`${room}/x.ts`, '../extensions/compare/index.ts']),
+  ...layers
+    .slice(0, layers.indexOf('extensions'))
+    .map((layer): Planted => [`${layer}/x.ts`, '../extensions/compare/index.ts']),
   ['adapters/starrocks/a.ts', '../../extensions/server/serve.ts'],
   ['adapters/starrocks/b.ts', '../memory.ts'],
   ['extensions/server/a.ts', '../starrocks/adapter.ts'],
@@ -102,9 +102,9 @@ let found: readonly string[] = [];
 
 /** The linter with the repository's own configuration, over files of which each has one import. */
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'tabletproof-rooms-'));
+  folder = mkdtempSync(join(tmpdir(), 'tabletproof-layers-'));
   mkdirSync(join(folder, 'tools'));
-  for (const file of ['biome.json', 'tools/rooms.json']) cpSync(join(root, file), join(folder, file));
+  for (const file of ['biome.json', 'tools/layers.json']) cpSync(join(root, file), join(folder, file));
   for (const [file, specifier] of [...forbidden, ...allowed]) plant(file, `import '${specifier}';\n`);
   plant(circle[0], "import type { Other } from './other.ts';\nexport type One = Other | 1;\n");
   plant(circle[1], "import type { One } from './one.ts';\nexport type Other = One | 2;\n");
@@ -127,7 +127,7 @@ function filesWithErrors(rule: string): readonly string[] {
   });
   return [...stdout.matchAll(/^::error title=lint\/([^,]+),file=([^,]+),/gm)]
     .filter(([, name]) => name === rule)
-    .map(([, , file = '']) => file.replaceAll('\\', '/').replace(/^.*\/tabletproof-rooms-[^/]+\//, ''));
+    .map(([, , file = '']) => file.replaceAll('\\', '/').replace(/^.*\/tabletproof-layers-[^/]+\//, ''));
 }
 
 describe('the linter finds an import against the arrow, or of what is private', () => {
@@ -144,7 +144,7 @@ test('no file is exempt from the rule against circles', () => {
 });
 
 test('no folder has more than 40 sources', () => {
-  const sources = rooms.flatMap((room) => sourcesIn(room)).filter((path) => !path.endsWith('.test.ts'));
+  const sources = layers.flatMap((layer) => sourcesIn(layer)).filter((path) => !path.endsWith('.test.ts'));
   const folders = sources.map((path) => dirname(path));
   expect([...new Set(folders)].filter((folder) => folders.filter((each) => each === folder).length > 40)).toEqual([]);
 });
@@ -201,13 +201,13 @@ describe('the folders of extensions', () => {
 
 // The linter looks at import statements and at import() with a plain string; nothing else may bring a module in.
 describe('no import goes round the linter', () => {
-  const sources = rooms.flatMap((room) => sourcesIn(room)).filter((path) => path !== 'tools/rooms.test.ts');
+  const sources = layers.flatMap((layer) => sourcesIn(layer)).filter((path) => path !== 'tools/layers.test.ts');
 
   test('there is something to look at', () => expect(sources.length).toBeGreaterThan(100));
 
   test.each([
     ['import types', /(?<!await |\.)\bimport\s*\(/, []],
-    // The user's own adapter, the examples and the mutated copy of the model are no modules of any room.
+    // The user's own adapter, the examples and the mutated copy of the model are no modules of any layer.
     [
       'computed specifiers',
       /(?<!\.)\bimport\s*\(\s*(?!')/,
@@ -219,8 +219,8 @@ describe('no import goes round the linter', () => {
   });
 });
 
-function sourcesIn(room: string): readonly string[] {
-  return readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
+function sourcesIn(layer: string): readonly string[] {
+  return readdirSync(join(root, layer), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.ts'))
-    .map((path) => `${room}/${path.replaceAll('\\', '/')}`);
+    .map((path) => `${layer}/${path.replaceAll('\\', '/')}`);
 }

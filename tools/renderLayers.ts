@@ -1,7 +1,11 @@
+/**
+ * Generates the linter's rules for imports. The top-level folders are layers, and so are the subfolders of some of them: each may import
+ * only the layers before it.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 
-/** The rooms from the inside out: each imports only what stands before it. */
-const rooms = [
+/** The layers from the inside out: each imports only what stands before it. */
+const layers = [
   'model',
   'adapters',
   'properties',
@@ -13,7 +17,7 @@ const rooms = [
   'bench',
   'tools',
 ] as const;
-type Room = (typeof rooms)[number];
+type Layer = (typeof layers)[number];
 
 /** Modules that must not be imported: patterns as in a `.gitignore`, compared with what an import statement says. */
 interface Ban {
@@ -94,9 +98,9 @@ function extensionRules(): readonly Rule[] {
   );
 }
 
-type Rule = readonly [files: readonly [`${Room}/${string}`, ...string[]], ...more: readonly Ban[]];
+type Rule = readonly [files: readonly [`${Layer}/${string}`, ...string[]], ...more: readonly Ban[]];
 
-/** What holds besides the order of the rooms; of several rows that fit a file only the last one counts. */
+/** What holds besides the order of the layers; of several rows that fit a file only the last one counts. */
 const rules: readonly Rule[] = [
   [['model/**'], ban('model is pure: it imports neither packages nor node: modules.', ...packagesBut())],
   [
@@ -144,14 +148,14 @@ function packagesBut(...allowed: readonly string[]): readonly string[] {
   return ['**', '!./**', '!../**', ...allowed.map((name) => `!${name}`)];
 }
 
-/** `tools/rooms.json`, with which the linter checks imports: Biome wants everything that holds for a file in one place. */
-export function renderRooms(): string {
+/** `tools/layers.json`, with which the linter checks imports: Biome wants everything that holds for a file in one place. */
+export function renderLayers(): string {
   const overrides = rules.map(([includes, ...more]) => {
-    const room = roomOf(includes[0]);
+    const layer = layerOf(includes[0]);
     // A test may use an extension as its target, such as the server.
-    const isTest = room !== 'model' && includes[0].endsWith('.test.ts');
-    const hidden = room === 'extensions' ? [] : [privateParts(room)];
-    return override(includes, [...outer(room, isTest ? 'extensions' : undefined), ...hidden, ...more]);
+    const isTest = layer !== 'model' && includes[0].endsWith('.test.ts');
+    const hidden = layer === 'extensions' ? [] : [privateParts(layer)];
+    return override(includes, [...outer(layer, isTest ? 'extensions' : undefined), ...hidden, ...more]);
   });
   overrides.push(override(commandLineParts, outer('cli')));
   const $schema = 'https://biomejs.dev/schemas/2.5.15/schema.json';
@@ -162,23 +166,23 @@ function override(includes: readonly string[], patterns: readonly Ban[]) {
   return { includes, linter: { rules: { style: { noRestrictedImports: { level: 'error', options: { patterns } } } } } };
 }
 
-function roomOf(file: `${Room}/${string}`): Room {
-  return rooms.find((room) => file.startsWith(`${room}/`)) ?? 'tools';
+function layerOf(file: `${Layer}/${string}`): Layer {
+  return layers.find((layer) => file.startsWith(`${layer}/`)) ?? 'tools';
 }
 
-/** Rooms further out; the package by its own name is everything at once, and tools are for nobody. */
-function outer(room: Room, except?: Room): readonly Ban[] {
-  const further = rooms
-    .slice(rooms.indexOf(room) + 1)
+/** Layers further out; the package by its own name is everything at once, and tools are for nobody. */
+function outer(layer: Layer, except?: Layer): readonly Ban[] {
+  const further = layers
+    .slice(layers.indexOf(layer) + 1)
     .filter((name) => name !== except)
     .map((name) => `**/${name}/**`);
   if (further.length === 0) return [];
-  const itself = room === 'cli' || room === 'bench' ? [] : ['tabletproof', 'tabletproof/**'];
-  return [ban(`${room} must not import what lies further out: ${rooms.join(' <- ')}.`, ...further, ...itself)];
+  const itself = layer === 'cli' || layer === 'bench' ? [] : ['tabletproof', 'tabletproof/**'];
+  return [ban(`${layer} must not import what lies further out: ${layers.join(' <- ')}.`, ...further, ...itself)];
 }
 
 /** A folder of `properties/` or `engine/` that has an `index.ts` shows there what others may use. */
-function privateParts(room: Room): Ban {
+function privateParts(layer: Layer): Ban {
   // Git leaves empty folders behind where files have moved away.
   const properties = new URL('../properties/', import.meta.url);
   const folders = readdirSync(properties)
@@ -186,7 +190,7 @@ function privateParts(room: Room): Ban {
     .sort();
   // Inside of properties/ an import names the other folder alone, and the model has folders of the same names.
   const ofProperties =
-    room === 'properties'
+    layer === 'properties'
       ? [...folders.flatMap((name) => [`**/${name}/**`, `!**/${name}/index.ts`]), '!**/model/**']
       : ['**/properties/*/**', '!**/properties/*/index.ts'];
   const ofEngine = ['**/engine/**', '!**/engine/index.ts', '!**/engine/*/index.ts', '!**/engine/selfCheck/*'];

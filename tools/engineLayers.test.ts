@@ -25,23 +25,23 @@ function importsOf(file: string): readonly string[] {
   return specifiers.map((each) => posix.join(posix.dirname(file), each)).filter((each) => sources.includes(each));
 }
 
-/** The rooms of a folder, which are its files and folders, each with the other ones that it imports. */
-function roomsOf(folder: string): ReadonlyMap<string, ReadonlySet<string>> {
-  const roomOf = (file: string): string => file.slice(folder.length).replace(/\/.*/, '');
-  const rooms = new Map<string, Set<string>>();
+/** The layers of a folder, which are its files and folders, each with the other ones that it imports. */
+function layersOf(folder: string): ReadonlyMap<string, ReadonlySet<string>> {
+  const layerOf = (file: string): string => file.slice(folder.length).replace(/\/.*/, '');
+  const layers = new Map<string, Set<string>>();
   for (const file of sources.filter((each) => each.startsWith(folder))) {
-    const used = rooms.get(roomOf(file)) ?? new Set();
-    for (const other of importsOf(file)) if (other.startsWith(folder)) used.add(roomOf(other));
-    used.delete(roomOf(file));
-    rooms.set(roomOf(file), used);
+    const used = layers.get(layerOf(file)) ?? new Set();
+    for (const other of importsOf(file)) if (other.startsWith(folder)) used.add(layerOf(other));
+    used.delete(layerOf(file));
+    layers.set(layerOf(file), used);
   }
-  return rooms;
+  return layers;
 }
 
-/** The rooms that no order can place behind all that they import. */
-function unplaced(rooms: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
-  const waiting = [...rooms].filter(([, used]) => [...used].some((each) => rooms.has(each)));
-  return waiting.length === rooms.size ? [...rooms.keys()] : unplaced(new Map(waiting));
+/** The layers that no order can place behind all that they import. */
+function unplaced(layers: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
+  const waiting = [...layers].filter(([, used]) => [...used].some((each) => layers.has(each)));
+  return waiting.length === layers.size ? [...layers.keys()] : unplaced(new Map(waiting));
 }
 
 const folders = new Set(
@@ -50,16 +50,16 @@ const folders = new Set(
     .flatMap((file) => [...file.matchAll(/(?<=\/)/g)].map(({ index }) => file.slice(0, index))),
 );
 
-test.each([...folders, 'extensions/simulation/'])('the rooms of %s have an order', (folder) => {
-  const rooms = roomsOf(folder);
-  expect(unplaced(rooms)).toEqual([]);
+test.each([...folders, 'extensions/simulation/'])('the layers of %s have an order', (folder) => {
+  const layers = layersOf(folder);
+  expect(unplaced(layers)).toEqual([]);
 });
 
 test.each(Object.entries(orders))('no part of %s imports a later one', (folder, order) => {
-  const rooms = roomsOf(folder);
-  expect([...rooms.keys()].sort()).toEqual(order.toSorted());
-  const later = [...rooms].flatMap(([room, used]) =>
-    [...used].filter((other) => order.indexOf(other) > order.indexOf(room)).map((other) => `${room} -> ${other}`),
+  const layers = layersOf(folder);
+  expect([...layers.keys()].sort()).toEqual(order.toSorted());
+  const later = [...layers].flatMap(([layer, used]) =>
+    [...used].filter((other) => order.indexOf(other) > order.indexOf(layer)).map((other) => `${layer} -> ${other}`),
   );
   expect(later).toEqual([]);
 });

@@ -4,8 +4,8 @@ import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { testScenario } from '../../testing/index.ts';
 import { ScenarioArbitrary } from '../arbitrary.ts';
+import { Position } from './positions.ts';
 import { shrinking } from './shrink.ts';
-import { Turn } from './turns.ts';
 
 const loads = Array.from({ length: 12 }, (_, nth): Command[] => [
   { do: 'load', load: `l${nth}`, table: 't1', partitions: ['p1'] },
@@ -35,10 +35,10 @@ function shrunkOneByOne(): { readonly best: Scenario; readonly tried: number } {
 }
 
 test('looking ahead changes nothing of what is found', { tags: 'long' }, () => {
-  let best = new Turn(scenario);
-  for (let better: Turn | undefined = best; better !== undefined; ) {
+  let best = new Position(scenario);
+  for (let better: Position | undefined = best; better !== undefined; ) {
     best = better;
-    const candidates: Generator<Turn> = best.candidates();
+    const candidates: Generator<Position> = best.candidates();
     better = undefined;
     for (const turn of candidates) {
       if (!fails(turn.scenario)) continue;
