@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { gapsIn } from '../../../reports/cases/figures.ts';
 import { searchSystem } from '../runner/checkSystem.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
-import { memoryBackups } from '../testing/memoryBackups.ts';
+import { memoryBackups, type Trait } from '../testing/memoryBackups.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import type { Backups } from './driver.ts';
 
 const options = { scenarios: ['stays for keepDays'], shrinkExecutions: 0 };
 
-function service(...traits: Parameters<typeof memoryBackups>): Backups {
+function service(...traits: readonly Trait[]): Backups {
   return { ...memoryBackups('controlled', 'keeps a week', ...traits), service: 'backup' };
 }
 

@@ -46,7 +46,7 @@ export type BackupFreedom =
   | 'lists a copy'
   | 'racy listing';
 
-type Trait = BackupFlaw | BackupFreedom;
+export type Trait = BackupFlaw | BackupFreedom;
 
 const INTERVAL_MS = 2000;
 const FOREIGN = 'neighbour/data';
