@@ -191,7 +191,9 @@ export class Findings implements View {
     if (hasLost) return hasLatest ? 'misled' : 'early';
     if (damaged === undefined || !this.#repository.wasFinished(damaged.id)) return 'partial';
     // A job may use the name of an old backup again, and was then writing it.
-    const last = requests.findLast(({ changed }) => changed.some((key) => key.includes(damaged.id)));
+    const last = requests.findLast(
+      ({ kind, text }) => (kind === 'put' || kind === 'delete') && text.includes(damaged.id),
+    );
     return last?.kind === 'put' ? 'partial' : 'halfDeleted';
   }
 
