@@ -132,7 +132,7 @@ function judgeRefusedLoad(...[step, say, company, usual]: Parameters<Judge>): vo
   });
   const failing = [...struckBackends(company), ...unsure.map((row) => Cluster.backendName(step.before, row.BackendId))];
   // A fault that `heal` has ended is no longer in the ledger.
-  if (concurrentWith(company).some(({ command }) => command.do === 'heal')) return;
+  if (othersOf(company).some(({ command }) => command.do === 'heal')) return;
   usual({ ...step, ledger: { ...step.ledger, writesFail: new Set([...step.ledger.writesFail, ...failing]) } }, say);
 }
 
@@ -193,7 +193,10 @@ function judgeConcurrentLoads({ outcome, ledger }: Step, say: Say, company: Comp
 /** What a statement has defined must be shown in the end, unless a later one has defined it again. */
 function judgeDefinition(...[step, say, company, usual]: Parameters<Judge>): void {
   const { command, outcome } = step;
-  const overrides = (other: Command): boolean => other.do === command.do || isLifecycle(other) || isLifecycle(command);
+  const overrides = (other: Command): boolean => {
+    if (command.do === 'dropTable') return other.do === 'createTable';
+    return command.do === 'createTable' || other.do === command.do || isLifecycle(other);
+  };
   if (outcome.kind !== 'done' || definitionsIn(company.later, command).some(overrides)) return;
   if (command.do === 'createTable' && struckBackends(company).length > 0) return;
   usual(step, say);

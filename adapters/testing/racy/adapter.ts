@@ -24,7 +24,7 @@ export function asyncStore(subject: SubjectName, build: Build): AsyncAdapter {
 function systemOf(subject: SubjectName, build: Build): Omit<PlainSystem<PlainShown>, 'name'> {
   if (subject === 'retention')
     return {
-      capabilities: ['enableSnapshots', 'disableSnapshots', 'breakStore'],
+      capabilities: ['enableSnapshots', 'disableSnapshots', 'breakStore', 'failStore'],
       config: { automated_cluster_snapshot_interval_seconds: INTERVAL_SECONDS },
       open: (topology) => new Rotation(topology, build),
     };

@@ -135,14 +135,17 @@ export class Scheduler extends Tables {
     const { race } = this.build;
     const isMove = row.Type === 'BALANCE';
     const isHasty = race === 'gives a clone the version of a write that came after its copy';
-    const version = isHasty ? tablet.version : copied.version;
-    const state = { loads: copied.loads, version, missed: version < tablet.version ? tablet.version : -1 };
+    const isCareless = race === 'removes the source of a move after a write that the copy has missed';
+    if (isMove && source.version < tablet.version) return void this.#end(clone, 'CANCELLED', 'the source is behind');
+    // A move hands over in one step, with the writes that came after its copy.
+    const { loads, version: own } = isMove && !isCareless ? source : copied;
+    const version = isHasty ? tablet.version : own;
+    const state = { loads, version, missed: version < tablet.version ? tablet.version : -1 };
     const replica = replicaOn(tablet, destination);
     if (replica === undefined) tablet.replicas.push({ id: this.newId(), backend: destination, ...state });
     else Object.assign(replica, state);
     this.#end(clone, 'FINISHED');
-    const isCareless = race === 'removes the source of a move after a write that the copy has missed';
-    if (isMove && (state.missed < 0 || isCareless)) this.#remove(tablet, source);
+    if (isMove) this.#remove(tablet, source);
   }
 
   #end(clone: Clone, State: PlainTask['State'], ErrMsg = ''): void {

@@ -33,6 +33,8 @@ export class Rotation {
   readonly #bucket = new Set<Job>();
   #period: Period | undefined;
   #isStoreBroken = false;
+  /** For each armed failure: its kind of request, and how many of those come until it strikes. */
+  #failures: { readonly request: string; left: number }[] = [];
 
   constructor({ sharedData }: Topology, build: Build) {
     this.#build = build;
@@ -44,8 +46,12 @@ export class Rotation {
   async apply(command: Command): Promise<Outcome> {
     if (command.do === 'enableSnapshots') return this.#inTurn(() => this.#enable(command.volume));
     if (command.do === 'disableSnapshots') return this.#inTurn(() => this.#disable());
-    if (command.do !== 'breakStore' && command.do !== 'heal') return refused(`there is no command ${command.do}`);
-    this.#isStoreBroken = command.do === 'breakStore' && command.on;
+    if (command.do === 'failStore') this.#failures.push({ request: command.request, left: command.nth });
+    else if (command.do === 'breakStore') this.#isStoreBroken = command.on;
+    else if (command.do === 'heal') {
+      this.#isStoreBroken = false;
+      this.#failures = [];
+    } else return refused(`there is no command ${command.do}`);
     return done;
   }
 
@@ -107,16 +113,24 @@ export class Rotation {
     this.#jobs.push(job);
     await sleep(300);
     if (period.isOver) return;
-    if (race === 'deletes the old snapshot a moment before the new one is whole' && !this.#isStoreBroken)
-      this.#bucket.clear();
     await network(this.#build);
     if (period.isOver && race !== 'publishes a snapshot although OFF came during the upload') return;
-    job.state = this.#isStoreBroken ? 'ERROR' : 'FINISHED';
-    if (this.#isStoreBroken) return;
+    job.state = this.#fails('put') ? 'ERROR' : 'FINISHED';
+    if (job.state === 'ERROR') return;
     job.finishedMs = performance.now();
+    if (race === 'deletes the old snapshot a moment before the new one is whole') {
+      this.#bucket.clear();
+      await network(this.#build);
+    }
     this.#bucket.add(job);
     this.#expireAllBut(job);
     await this.#cleanUp();
+  }
+
+  #fails(request: 'put' | 'delete'): boolean {
+    const armed = this.#failures.filter((failure) => failure.request === request);
+    for (const failure of armed) failure.left -= 1;
+    return this.#isStoreBroken || armed.some(({ left }) => left === 0);
   }
 
   #expireAllBut(kept: Job | undefined): void {
@@ -126,7 +140,7 @@ export class Rotation {
   async #cleanUp(): Promise<void> {
     for (const job of this.#jobs.filter(({ state }) => state === 'EXPIRED')) {
       await network(this.#build);
-      if (this.#isStoreBroken) return;
+      if (this.#fails('delete')) return;
       this.#bucket.delete(job);
       job.state = 'DELETED';
     }

@@ -4,10 +4,9 @@ import type { Suite } from '../../../properties/questions/index.ts';
 import { basesOf } from '../../../properties/subjects.ts';
 import { inTurn } from '../random.ts';
 import { seededFor } from '../seeded.ts';
-import type { PlanOptions } from '../walking/plan.ts';
 import { drawableSuites } from '../walking/suites.ts';
 import { raceOnSnapshots } from './snapshots.ts';
-import { raceOnTablets, type Work } from './tablets.ts';
+import { type RaceOptions, raceOnTablets, type Work } from './tablets.ts';
 
 export const RACE_SOURCE = 'race';
 
@@ -24,7 +23,7 @@ const worksOf: Partial<Readonly<Record<Suite, readonly Work[]>>> = {
 
 /** The nth race of a campaign, from 0. Undefined if its suites have none that the target can run. */
 export function nthRace(
-  options: PlanOptions,
+  options: RaceOptions,
   suites: readonly Suite[],
   seed: number,
   nth: number,

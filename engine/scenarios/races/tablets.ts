@@ -23,6 +23,11 @@ import { oneByWeight, oneIn, oneOf, type Random, shuffled } from '../random.ts';
 import type { PlanOptions } from '../walking/plan.ts';
 import { together, untilChange, watching } from './timing.ts';
 
+export interface RaceOptions extends PlanOptions {
+  /** How long a write has taken in an earlier scenario. */
+  readonly writeMs?: number | undefined;
+}
+
 /** What the system is given to do before the commands meet it. */
 export type Work = 'none' | 'catching up' | 'replacing' | 'moving';
 
@@ -31,7 +36,7 @@ const BALANCING_SECONDS = 150;
 
 /** @param works those that matter to the subjects which are judged, each as often as it is to be drawn. */
 export function raceOnTablets(
-  options: PlanOptions,
+  options: RaceOptions,
   random: Random,
   works: readonly Work[],
 ): Pick<Scenario, 'topology' | 'commands'> {
@@ -55,7 +60,7 @@ const restart = (backend: string): Command => ({ do: 'restartBackend', backend }
 
 class Draft {
   readonly commands: Command[] = [];
-  readonly #options: PlanOptions;
+  readonly #options: RaceOptions;
   readonly #random: Random;
   readonly #backends: string[];
   readonly #work: Work;
@@ -64,7 +69,7 @@ class Draft {
   readonly #remedies = new Map<string, Command>();
   #loads = 0;
 
-  constructor(options: PlanOptions, random: Random, backends: string[], work: Work) {
+  constructor(options: RaceOptions, random: Random, backends: string[], work: Work) {
     this.#options = options;
     this.#random = random;
     this.#backends = backends;
@@ -86,13 +91,17 @@ class Draft {
   /** Makes the table, and the trouble that sets the work going. */
   begin(): void {
     const random = this.#random;
-    if (this.#work === 'none' && oneIn(random, 12)) this.#add(...together(random, [this.#table, ...this.#drawn(1)]));
+    if (this.#work === 'none' && oneIn(random, 12))
+      this.#add(...together(random, [this.#table, ...(oneIn(random, 2) ? [this.#table] : this.#drawn(1))]));
     else this.#add(this.#table);
     if (this.#work === 'moving' || oneIn(random, 2)) this.#add(this.#load());
     if (this.#work === 'none' && oneIn(random, 2)) this.#add(...this.#oneAble([this.#crash, this.#failWrites]));
     if (this.#work === 'catching up') {
-      this.#add(...this.#oneAble([this.#crash, this.#failWrites]), this.#load());
+      const lagging = this.#backend();
+      this.#add(...this.#oneAble([() => crash(lagging), () => fault('failWrites', lagging)]), this.#load());
       this.#add(...this.#endFaults());
+      // The clone then hangs, and the commands meet its timeout.
+      if (oneIn(random, 6)) this.#add(...this.#oneAble([() => fault('stallClones', lagging)]));
     }
     if (this.#work === 'replacing') this.#add(...this.#oneAble([this.#crash, this.#removal]));
     if (this.#work === 'moving') this.#add(this.#addBackend());
@@ -102,7 +111,8 @@ class Draft {
   meet(): void {
     const random = this.#random;
     const isAlone = this.#work === 'none';
-    if (!isAlone) this.#add(untilChange(random, this.#patienceSeconds(), this.#table.buckets > 2 ? 12 : 7));
+    if (!isAlone)
+      this.#add(untilChange(random, this.#patienceSeconds(), this.#table.buckets > 2 ? 12 : 6, this.#options.writeMs));
     const count = oneOf(random, isAlone ? [2, 2, 3, 3, 4] : [1, 1, 1, 2, 2, 3]);
     const first = oneIn(random, isAlone ? 4 : 1) ? this.#drawn(1) : [this.#load()];
     this.#add(...together(random, [...first, ...this.#drawn(count - 1)]));
@@ -112,6 +122,7 @@ class Draft {
   end(): void {
     const random = this.#random;
     const { profile } = this.#options;
+    if (this.commands.some((command) => command.do === 'dropTable') && oneIn(random, 2)) this.#add(this.#table);
     this.#add(query);
     if (this.#work !== 'none' && oneIn(random, 2)) this.#add(watching(30, 6), query);
     this.#add(...this.#endFaults());
@@ -128,7 +139,9 @@ class Draft {
     const { backendDownToleranceMs, repairDelayMs, checkerIntervalMs } = this.#options.profile;
     if (this.#work === 'moving') return BALANCING_SECONDS;
     const toleranceMs = this.#work === 'replacing' ? backendDownToleranceMs : 0;
-    return Math.ceil((toleranceMs + 3 * repairDelayMs + 3 * checkerIntervalMs) / 1000) + 30;
+    const isStalled = [...this.#remedies.values()].some((remedy) => remedy.do === 'stallClones');
+    const timeoutMs = isStalled ? this.#options.profile.cloneTimeoutMinMs : 0;
+    return Math.ceil((toleranceMs + timeoutMs + 3 * repairDelayMs + 3 * checkerIntervalMs) / 1000) + 30;
   }
 
   #isAble(command: Command): boolean {
@@ -163,7 +176,7 @@ class Draft {
       [this.#crash(), 12],
       [this.#failWrites(), 3],
       ...(remedies.length === 0 ? [] : [[oneOf(random, remedies), 8] as const]),
-      [{ do: 'dropTable', table: 't1' }, 2],
+      [{ do: 'dropTable', table: 't1' }, 5],
       [
         { do: 'alterWriteQuorum', table: 't1', writeQuorum: oneOf(random, ['ONE', 'MAJORITY', 'ALL']) },
         this.#work === 'none' ? 3 : 1,

@@ -3,6 +3,8 @@ import { timed } from '../../../model/commands/timing.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 
+const LONGEST_LEAD_MS = 10_000;
+
 /** The commands, each of which begins while those before it still wait. */
 export function together(random: Random, commands: readonly Command[]): readonly Command[] {
   return commands.map((command, nth) => {
@@ -13,11 +15,16 @@ export function together(random: Random, commands: readonly Command[]): readonly
   });
 }
 
-/** A wait of at most so many seconds that ends close to one of the system's next changes. */
-export function untilChange(random: Random, seconds: number, most: number): Command {
+/**
+ * A wait of at most so many seconds that ends close to one of the system's next changes.
+ *
+ * @param commandMs how long a command takes, if that is known. To take effect just before a change, it must begin about so long before.
+ */
+export function untilChange(random: Random, seconds: number, most: number, commandMs = 0): Command {
   const change = 1 + random.below(1 + random.below(most));
-  const distanceMs = 1 + random.below(oneOf(random, [4, 12, 40, 200]));
-  const offsetMs = oneOf(random, [0, 0, 0, -1, -1, -distanceMs, -distanceMs, distanceMs]);
+  const anyMs = 1 + random.below(oneOf(random, [4, 12, 40, 200]));
+  const leadMs = commandMs === 0 ? anyMs : 1 + random.below(Math.min(LONGEST_LEAD_MS, Math.ceil(2.2 * commandMs)));
+  const offsetMs = oneOf(random, [0, 0, 0, -1, -1, -leadMs, -leadMs, -leadMs, -anyMs, anyMs]);
   return timed({ do: 'advance', seconds }, { change, offsetMs: offsetMs || undefined, shuffle: drawShuffle(random) });
 }
 

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { withUserCode } from '../../adapters/module/userCode.ts';
+import { sampled } from '../../adapters/testing/effort.ts';
+import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
+import { type Build, type Race, races, soundStyles } from '../../adapters/testing/racy/build.ts';
+import { type SubjectName, subjectNames } from '../../model/subjects.ts';
+import { runCampaign } from '../runCampaign.ts';
+import { testCampaign } from '../testing/index.ts';
+import type { CampaignOptions } from './options.ts';
+
+/** The usual runs are kept short, since they are not what finds a race. */
+function campaign(subject: SubjectName, build: Build, more: Partial<CampaignOptions>) {
+  const adapter = withUserCode(asyncStore(subject, build));
+  return runCampaign(testCampaign({ adapter, suites: [subject], runs: 40, length: 1, ...more }));
+}
+
+const raceNames = Object.keys(races).filter((name): name is Race => name in races);
+
+test.each(sampled(raceNames, 4))('the default runs catch a store that %s', async (race) => {
+  const { verdict, counterexamples } = await campaign(races[race], { race }, { bail: true });
+  expect(verdict).toBe('violates');
+  expect(counterexamples[0]?.foundSource).toBe('race');
+});
+
+const variants = subjectNames.flatMap((subject) =>
+  Object.entries(soundStyles).map(([name, style]) => ({ subject, name, style })),
+);
+
+test.each(sampled(variants, 3))('a sound store of the style $name conforms in $subject', async ({ subject, style }) => {
+  const result = await campaign(subject, style, { runs: 8 });
+  expect(result.counterexamples).toEqual([]);
+  expect(result.verdict).toBe('conforms');
+  expect(result.races?.overlapped).toBeGreaterThan(0);
+});
+
+test('a lost write shrinks to two writes at once and a query', async () => {
+  const build = { race: 'writes back the rows that it read before the wait' } as const;
+  const { counterexamples } = await campaign('quorum', build, { bail: true, shrinkExecutions: 100 });
+  const evidence = counterexamples[0]?.evidence;
+  const commands = evidence?.form === 'scenario' ? evidence.scenario.commands : [];
+  expect(commands.map((command) => [command.do, command.timing])).toEqual([
+    ['createTable', undefined],
+    ['load', undefined],
+    ['load', { overlap: 0 }],
+    ['query', undefined],
+  ]);
+});

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { memoryAdapter } from '../adapters/memory.ts';
+import { withUserCode } from '../adapters/module/userCode.ts';
+import { asyncStore } from '../adapters/testing/racy/adapter.ts';
+import type { Build } from '../adapters/testing/racy/build.ts';
+import { executeScenario } from '../engine/index.ts';
+import { testScenario } from '../engine/testing/index.ts';
+import { crash, createTable, load, query } from '../model/commands/script.ts';
+import { timed } from '../model/commands/timing.ts';
+import { profiles } from '../model/profile.ts';
+import type { Command } from '../model/scenario.ts';
+import { propertiesOf } from '../properties/catalog.ts';
+import { raceLines, racesIn, untriedRaceLines } from './races.ts';
+
+const profile = profiles['documented-3.4'];
+const properties = propertiesOf(['quorum']);
+const meanwhile = (command: Command, overlap = 1) => timed(command, { overlap });
+
+function run(build: Build, ...commands: readonly Command[]) {
+  return executeScenario(asyncStore('quorum', build), testScenario([createTable(), ...commands]), properties, profile);
+}
+
+test('a timeline says what began, where it waited, and what came in between', async () => {
+  const { trace, failures } = await run(
+    { race: 'counts the replicas before the wait' },
+    load('l1'),
+    meanwhile(crash('b1'), 1),
+    meanwhile(crash('b2'), 0),
+  );
+  expect(failures).toMatchObject([{ property: 'WQ-3', index: 1 }]);
+  expect(racesIn(trace).flatMap(raceLines)).toEqual([
+    expect.stringMatching(/^at 0 ms, step 2 begins and waits 5 ms in sleep \(build.ts:\d+\), from network /),
+    'at 0 ms, step 3 begins',
+    'at 0 ms, step 4 begins',
+    'at 0 ms, step 3 answers',
+    'at 0 ms, step 4 answers',
+    'at 5 ms, step 2 answers',
+  ]);
+});
+
+test('a query that answers last may still have come first', async () => {
+  const { trace, failures } = await run({}, query, meanwhile(load('l1')), query);
+  expect(trace.map(({ outcome }) => outcome)).toMatchObject([
+    {},
+    { contents: [{ loads: [] }] },
+    { kind: 'loaded' },
+    { contents: [{ loads: ['l1'] }] },
+  ]);
+  expect(failures).toEqual([]);
+});
+
+test('a crash after the replicas have stored a write excuses them, and one before it fails the write', async () => {
+  const outcomes = [];
+  for (const overlap of [1, 3]) {
+    const { trace, failures } = await run(
+      {},
+      load('l1'),
+      meanwhile(crash('b1'), overlap),
+      meanwhile(crash('b2'), 0),
+      query,
+    );
+    expect(failures).toEqual([]);
+    outcomes.push(trace[1]?.outcome.kind);
+  }
+  expect(outcomes).toEqual(['refused', 'loaded']);
+});
+
+test('only the systems of users are told how to try races', () => {
+  expect(memoryAdapter(profile).followsTiming).toBeUndefined();
+  expect(withUserCode(memoryAdapter(profile)).followsTiming).toBe(false);
+  expect(untriedRaceLines({})).toEqual([]);
+  expect(untriedRaceLines({ races: { scenarios: 0, overlapped: 0 } })).toEqual([expect.stringContaining('fakeTimers')]);
+  expect(untriedRaceLines({ races: { scenarios: 8, overlapped: 1 } })).toEqual([]);
+});
