@@ -1,6 +1,6 @@
 import type { CampaignResult } from '../engine/index.ts';
-import { racePhrases } from './races.ts';
 import { reachedText } from './situations.ts';
+import { racePhrases } from './story/races.ts';
 import { counted, plain } from './text.ts';
 
 type Extent = Pick<

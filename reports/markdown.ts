@@ -9,7 +9,6 @@ import { changedStatuses, oldBugBlocks, oldBugSections } from './oldBugs/section
 import { headlineOf } from './outline/headline.ts';
 import { LOSSES, lossLines } from './outline/losses.ts';
 import { keptGroups, otherSubjectLines, type PromiseGroup, uncheckedGroups } from './outline/promises.ts';
-import { untriedRaceLines } from './races.ts';
 import { remediesOf } from './remedies.ts';
 import { replayFileOf } from './report.ts';
 import { sessionLines } from './session.ts';
@@ -17,6 +16,7 @@ import { situationsMarkdown } from './situations.ts';
 import { type Cause, causeHeading, representativeOf } from './story/causes.ts';
 import { harmNote } from './story/harm.ts';
 import { commandBlocks, headingOf, storyBlocks } from './story/markdown.ts';
+import { untriedRaceLines } from './story/races.ts';
 import { subjectsMarkdown } from './subjects.ts';
 import { effortLine, issueLine, scopeLine, toldVerdict, verdictLine, warningsOf } from './summary.ts';
 import { capitalized, counted, markdown, markdownTable } from './text.ts';

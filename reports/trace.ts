@@ -4,9 +4,9 @@ import type { SharedDataSpec } from '../model/snapshot/commands.ts';
 import { bytesText } from '../model/util/words.ts';
 import { listingBlocks } from './listing.ts';
 import { narrate, narrateOutcome } from './narrate.ts';
-import { raceLines, racesIn } from './races.ts';
 import { eventsByStep, type Weigh } from './story/events.ts';
 import { naming } from './story/names.ts';
+import { raceLines, racesIn } from './story/races.ts';
 import type { Style } from './style.ts';
 import { clip, counted } from './text.ts';
 

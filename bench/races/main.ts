@@ -1,6 +1,6 @@
 /** Compares the kit with a hand-written test of fast-check, on the same racy stores. Both run in this process, with the same seeds. */
 import { plainAdapter } from '../../adapters/module/plainSystem.ts';
-import { runCampaign } from '../../engine/runCampaign.ts';
+import { runCampaign } from '../../engine/index.ts';
 import { profiles } from '../../model/profile.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { searchByHand } from './byHand.ts';

@@ -18,7 +18,6 @@ import {
   otherSubjectLines,
   uncheckedGroups,
 } from '../../reports/outline/promises.ts';
-import { untriedRaceLines } from '../../reports/races.ts';
 import { lackOf, remediesOf } from '../../reports/remedies.ts';
 import { sessionLines, sessionOutcome } from '../../reports/session.ts';
 import { situationLines } from '../../reports/situations.ts';
@@ -27,6 +26,7 @@ import { type Cause, causeHeading, causeText, representativeOf } from '../../rep
 import { harmNote } from '../../reports/story/harm.ts';
 import { headingOf } from '../../reports/story/markdown.ts';
 import { type Labelled, storyLines } from '../../reports/story/plainText.ts';
+import { untriedRaceLines } from '../../reports/story/races.ts';
 import { testedSubjectLines, wouldCatchLines } from '../../reports/subjects.ts';
 import { effortLine, issueLine, targetText, toldVerdict, verdictLine, warningsOf } from '../../reports/summary.ts';
 import { counted, plain, showable } from '../../reports/text.ts';

@@ -4,6 +4,7 @@ import { sampled } from '../../adapters/testing/effort.ts';
 import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
 import { type Build, type Race, races, soundStyles } from '../../adapters/testing/racy/build.ts';
 import { type SubjectName, subjectNames } from '../../model/subjects.ts';
+import { propertiesWithSafety } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { testCampaign } from '../testing/index.ts';
 import type { CampaignOptions } from './options.ts';
@@ -11,7 +12,8 @@ import type { CampaignOptions } from './options.ts';
 /** The usual runs are kept short, since they are not what finds a race. */
 function campaign(subject: SubjectName, build: Build, more: Partial<CampaignOptions>) {
   const adapter = withUserCode(asyncStore(subject, build));
-  return runCampaign(testCampaign({ adapter, suites: [subject], runs: 40, length: 1, ...more }));
+  const properties = propertiesWithSafety([subject]);
+  return runCampaign(testCampaign({ adapter, suites: [subject], properties, runs: 40, length: 1, ...more }));
 }
 
 const raceNames = Object.keys(races).filter((name): name is Race => name in races);

@@ -148,6 +148,8 @@ export interface Ledger extends Readonly<Partial<Record<LaterSwitch, Set<string>
   leaderChanges: number;
   /** Whether the number of clone slots was lowered, and more clones may still run than it allows. */
   slotsLowered: boolean;
+  /** How many backends were last shown as dead, and when one last came back, by a command or in the views. */
+  revival?: { readonly shownDead: number; readonly atMs: number | undefined };
   /** Only of a real system. */
   residue?: Residue;
 }
@@ -191,7 +193,7 @@ export function newLedger(): Ledger {
     orphans: new Set(),
     leaderChanges: 0,
     slotsLowered: false,
-  } satisfies Required<Omit<Ledger, 'residue' | LaterSwitch>>;
+  } satisfies Required<Omit<Ledger, 'residue' | 'revival' | LaterSwitch>>;
   for (const entry of switchEntries) ledger[entry] ??= new Set();
   return ledger;
 }

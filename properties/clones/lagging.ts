@@ -102,7 +102,8 @@ function follow(step: Step, memory: Memory, task: TaskRow, isFirst: boolean): Re
   const id = Tasks.identity(task);
   const wasDue = memory.due.delete(id) || !Tasks.isOpenIn(step.before, task);
   if (hasFailedToClone(task)) for (const row of was.replicas) memory.tried.add(stateOf(row));
-  const usable = wasDue && isFirst && !hasFailedToClone(task) ? usableRows(step, was) : [];
+  const isFresh = wasDue && isFirst && !hasFailedToClone(task) && !Faults.mayPredateRevival(step, task);
+  const usable = isFresh ? usableRows(step, was) : [];
   if (usable.length < was.replicationNum) return undefined;
   if (task.State === 'PENDING') memory.due.add(id);
   const lagging = usable.filter((row) => !Tablets.isComplete(row, was.visibleVersion));

@@ -4,6 +4,7 @@ import type { Ledger } from '../../model/history/ledger.ts';
 import { mayBeExpired } from '../../model/history/loads.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Command, Outcome } from '../../model/scenario.ts';
+import { countOf } from '../../model/util/lists.ts';
 import * as Cluster from './cluster.ts';
 import * as Faults from './faults.ts';
 import * as ListedHints from './listedHints.ts';
@@ -21,6 +22,7 @@ export function enter(ledger: Ledger, issued: Command, outcome: Outcome, after: 
   if (ledger.inFlight.size > 0 && !Faults.isQuiet(command) && command.do !== 'prepareLoad')
     for (const load of ledger.inFlight.values()) load.disturbed = true;
   enterClones(ledger, after);
+  enterRevival(ledger, command, after);
   // A timeout that is raised later brings no load back.
   for (const load of ledger.inFlight.values()) if (mayBeExpired(ledger, load, after.nowMs)) load.mayHaveExpired = true;
   const definition = definitionOf(command.do);
@@ -30,6 +32,13 @@ export function enter(ledger: Ledger, issued: Command, outcome: Outcome, after: 
   else definition.record?.(command, history);
   ListedHints.enter(ledger, command, outcome, after);
   if (!Faults.areNone(ledger)) forgetDeparted(ledger, after);
+}
+
+function enterRevival(ledger: Ledger, command: Command, { backends, nowMs }: Observation): void {
+  const shownDead = countOf(backends, ({ alive }) => !alive);
+  const known = ledger.revival?.shownDead ?? 0;
+  const revives = shownDead < known || command.do === 'restartBackend' || command.do === 'heal';
+  if (revives || shownDead !== known) ledger.revival = { shownDead, atMs: revives ? nowMs : ledger.revival?.atMs };
 }
 
 /** A clone copies the files of a replica, and those of an open load may be among them. */

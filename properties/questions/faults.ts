@@ -161,3 +161,12 @@ export function isKnownToBeDown({ before, ledger }: Step, backendId: string): bo
 export function factsOfDrop({ residue }: Ledger, table: string): Facts {
   return residue?.droppedUnderLoad.has(table) ? { droppedUnderLoad: true } : {};
 }
+
+/** So long may lie between a scheduler's decision and its task. */
+const DECISION_MS = 500;
+
+/** A scheduler may wait for a message before it makes a task, so it may have decided while a backend was still down. */
+export function mayPredateRevival({ ledger }: Step, { Create }: { readonly Create: number | null }): boolean {
+  const atMs = ledger.revival?.atMs;
+  return atMs !== undefined && Create !== null && Create >= atMs && Create - atMs < DECISION_MS;
+}

@@ -192,6 +192,7 @@ function hasCheckerRound({ command, profile }: Step): boolean {
 /** Why a tablet that was healthy before the step may not have been so all through it. */
 const mayHaveAiled = excuses<[Step, TabletView, TaskRow]>({
   'the checker may have waited for room in the queue': (step, _, task) => Limits.mayHaveHeldBack(step, task),
+  'a backend has only just come back': (step, _, task) => Faults.mayPredateRevival(step, task),
   'the tablet has changed meanwhile': ({ after }, { index }) => after.touched.includes(index),
   'the backends have changed meanwhile': ({ before, after }) => before.backends !== after.backends,
   // A lost replica that is filled again where it lies looks as it did before anybody knew.

@@ -2,7 +2,7 @@
 import type { TraceStep } from '../../engine/index.ts';
 import { timed } from '../../model/commands/timing.ts';
 import { narrate } from '../narrate.ts';
-import { type Race, racesIn } from '../races.ts';
+import { type Race, racesIn } from '../story/races.ts';
 import { plain } from '../text.ts';
 import { type Content, html, type Markup } from './markup.ts';
 

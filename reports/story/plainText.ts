@@ -1,7 +1,6 @@
 import { basisText, declarableLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
-import { raceLines, racesIn } from '../races.ts';
 import { type StackForm, stackLines } from '../stacks.ts';
 import { plainStyle } from '../style.ts';
 import { counted, plain, showable } from '../text.ts';
@@ -11,6 +10,7 @@ import { measuredOf } from './harm.ts';
 import { naming } from './names.ts';
 import { partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
+import { raceLines, racesIn } from './races.ts';
 import { harmText, notShrunk, type Story, topicOf } from './story.ts';
 import { withJoinedWaits } from './waits.ts';
 

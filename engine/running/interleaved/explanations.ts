@@ -34,16 +34,24 @@ export function explanationsOf(steps: readonly Fed[], { happenings, looks }: Int
     }))
     .sort((one, other) => one.answered - other.answered);
   const states = [before, ...looks, after];
+  // A command has taken effect when it answers, so the step before it cannot reach further. Without looks there is no such choice.
+  const isInTime = (order: readonly Call[], cuts: readonly number[]): boolean =>
+    looks.length === 0 ||
+    order.every(
+      ({ answered }, place) => (states[cuts[place - 1] ?? 0]?.nowMs ?? 0) <= (happenings[answered]?.atMs ?? 0),
+    );
   const orders = [...ordersOf(calls)];
   return [...cutsOf(calls.length, 0, states.length - 1)].flatMap((cuts) =>
-    orders.map((order) =>
-      order.map((call, place): Fed => {
-        const from = states[cuts[place - 1] ?? 0] ?? before;
-        const to = states[cuts[place] ?? 0] ?? after;
-        const company = { call, earlier: order.slice(0, place), later: order.slice(place + 1), before, after };
-        return { ...call, before: from, after: to === from ? { ...to, touched: [], ended: [] } : to, company };
-      }),
-    ),
+    orders
+      .filter((order) => isInTime(order, cuts))
+      .map((order) =>
+        order.map((call, place): Fed => {
+          const from = states[cuts[place - 1] ?? 0] ?? before;
+          const to = states[cuts[place] ?? 0] ?? after;
+          const company = { call, earlier: order.slice(0, place), later: order.slice(place + 1), before, after };
+          return { ...call, before: from, after: to === from ? { ...to, touched: [], ended: [] } : to, company };
+        }),
+      ),
   );
 }
 

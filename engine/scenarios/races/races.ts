@@ -11,7 +11,7 @@ import { type RaceOptions, raceOnTablets, type Work } from './tablets.ts';
 export const RACE_SOURCE = 'race';
 
 /** A race needs one moment among many, and its scenario is short. So each run of a campaign brings this many more. */
-export const RACES_OF_A_RUN = 8;
+export const RACES_OF_A_RUN = 12;
 
 const worksOf: Partial<Readonly<Record<Suite, readonly Work[]>>> = {
   quorum: ['none', 'none', 'none', 'none', 'none', 'catching up'],

@@ -83,7 +83,7 @@ class Draft {
       partitions: work === 'none' && oneIn(random, 4) ? ['p1', 'p2'] : ['p1'],
       buckets: oneOf(
         random,
-        { none: [1, 1, 2], 'catching up': [1, 1, 2, 6], replacing: [1, 2, 8], moving: [4, 8, 12] }[work],
+        { none: [1, 1, 2], 'catching up': [1, 2, 6, 6], replacing: [1, 2, 8], moving: [4, 8, 12] }[work],
       ),
     };
   }

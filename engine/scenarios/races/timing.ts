@@ -23,8 +23,11 @@ export function together(random: Random, commands: readonly Command[]): readonly
 export function untilChange(random: Random, seconds: number, most: number, commandMs = 0): Command {
   const change = 1 + random.below(1 + random.below(most));
   const anyMs = 1 + random.below(oneOf(random, [4, 12, 40, 200]));
-  const leadMs = commandMs === 0 ? anyMs : 1 + random.below(Math.min(LONGEST_LEAD_MS, Math.ceil(2.2 * commandMs)));
-  const offsetMs = oneOf(random, [0, 0, 0, -1, -1, -leadMs, -leadMs, -leadMs, -anyMs, anyMs]);
+  const wholeMs = Math.min(LONGEST_LEAD_MS, commandMs || anyMs);
+  const partMs = 1 + random.below(wholeMs);
+  // The command then ends just before the change, a little earlier, or after it.
+  const leadsMs = [wholeMs + 1, wholeMs + 1, wholeMs + partMs, partMs];
+  const offsetMs = oneOf(random, [0, 0, -1, -1, ...leadsMs.map((ms) => -ms), -anyMs, anyMs]);
   return timed({ do: 'advance', seconds }, { change, offsetMs: offsetMs || undefined, shuffle: drawShuffle(random) });
 }
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { memoryAdapter } from '../adapters/memory.ts';
-import { withUserCode } from '../adapters/module/userCode.ts';
-import { asyncStore } from '../adapters/testing/racy/adapter.ts';
-import type { Build } from '../adapters/testing/racy/build.ts';
-import { executeScenario } from '../engine/index.ts';
-import { testScenario } from '../engine/testing/index.ts';
-import { crash, createTable, load, query } from '../model/commands/script.ts';
-import { timed } from '../model/commands/timing.ts';
-import { profiles } from '../model/profile.ts';
-import type { Command } from '../model/scenario.ts';
-import { propertiesOf } from '../properties/catalog.ts';
+import { memoryAdapter } from '../../adapters/memory.ts';
+import { withUserCode } from '../../adapters/module/userCode.ts';
+import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
+import type { Build } from '../../adapters/testing/racy/build.ts';
+import { executeScenario } from '../../engine/index.ts';
+import { testScenario } from '../../engine/testing/index.ts';
+import { crash, createTable, load, query } from '../../model/commands/script.ts';
+import { timed } from '../../model/commands/timing.ts';
+import { profiles } from '../../model/profile.ts';
+import type { Command } from '../../model/scenario.ts';
+import { propertiesOf } from '../../properties/catalog.ts';
 import { raceLines, racesIn, untriedRaceLines } from './races.ts';
 
 const profile = profiles['documented-3.4'];

@@ -1,7 +1,7 @@
 /** What reports say of commands that overlap: whether any did, and the timeline of those in a finding. */
-import type { Happening } from '../adapters/adapter.ts';
-import type { CampaignResult, TraceStep } from '../engine/index.ts';
-import { counted } from './text.ts';
+import type { Happening } from '../../adapters/adapter.ts';
+import type { CampaignResult, TraceStep } from '../../engine/index.ts';
+import { counted } from '../text.ts';
 
 /** One line of a timeline. */
 export interface RaceEvent {
