@@ -288,6 +288,7 @@ const bookkeeping = allBut<Omit<Ledger, LaterSwitch>>({
   dueVersions: { omit: 'it repeats the versions of the committed loads of the state' },
   listedHints: { omit: 'it repeats the hints of the state' },
   residue: { omit: 'only real systems have any' },
+  revival: { omit: 'it lasts half a second, and the reference decides at whole seconds' },
   orphans: replicaIds,
   labels: labelSet,
   failed: labelSet,
