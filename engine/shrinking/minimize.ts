@@ -1,5 +1,6 @@
 import { type Adapter, Breakdown, TargetError } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { isBreakdown } from '../../properties/breakdown.ts';
 import type { Failure } from '../running/checker/judge.ts';
 import { runOn } from '../running/execute.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
@@ -19,8 +20,8 @@ const haste = { commands: 8, executionsInVain: 150 };
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: ScenarioFinding, options: MinimizeOptions): Promise<Counterexample> {
   const start = cutAfter(found.scenario, found.failure.index);
-  const { scenario, executions } = await shrinkScenario(start, found, narrowed(options, found));
-  return { ...(await witnessed(scenario, found, options)), shrinkExecutions: executions };
+  const { scenario, executions, failure } = await shrinkScenario(start, found, narrowed(options, found));
+  return { ...(await witnessed(scenario, found, options, failure)), shrinkExecutions: executions };
 }
 
 /** In memory, judging costs more than running: candidates are judged by the failed property alone, and only the last by all. */
@@ -30,19 +31,26 @@ function narrowed(options: MinimizeOptions, { failure }: ScenarioFinding): Minim
   return { ...options, properties: options.properties.filter(({ id }) => needed.has(id)) };
 }
 
-/** Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it. */
+/**
+ * Runs a failing scenario once more, to tell it step by step; behind a wire only while there is time for it.
+ *
+ * @param lastSeen how this scenario has failed, in case it is not run again.
+ */
 export async function witnessed(
   scenario: Scenario,
   found: ScenarioFinding,
   options: MinimizeOptions,
+  lastSeen = found.failure,
 ): Promise<Counterexample> {
   const { adapter, properties, endMs = never } = options;
+  // On the kit's own clock a run takes a moment, unless it ends in a hang. Without it a race would have no timeline.
+  const isQuick = adapter.mode === 'sync' || (adapter.followsTiming === true && !isBreakdown(found.failure));
   const judge = judgeOf(options, properties);
   const { interrupted: _, ...seen } =
-    options.isUntold === true || (adapter.mode === 'async' && isOver(endMs))
+    options.isUntold === true || (!isQuick && isOver(endMs))
       ? { scenario, trace: [], interrupted: undefined }
       : await witness(adapter, scenario, judge);
-  const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? found.failure;
+  const failure = judge.failures.find((other) => isSame(other, found.failure)) ?? lastSeen;
   const others = judge.failures.filter((other) => other !== failure);
   for (const other of others) options.onOther?.({ ...originOf(found), failure: other, scenario });
   return {
@@ -56,7 +64,7 @@ async function shrinkScenario(
   start: Scenario,
   found: ScenarioFinding,
   options: MinimizeOptions,
-): Promise<{ scenario: Scenario; executions: number }> {
+): Promise<{ scenario: Scenario; executions: number; failure: Failure }> {
   const { profile, ownCommands, adapter } = options;
   const drawn = { profile, suite: start.suite, length: start.commands.length, capabilities: adapter.capabilities };
   const arbitrary = new ScenarioArbitrary({
@@ -68,21 +76,25 @@ async function shrinkScenario(
   const { most, isPromising, limitMs } = budgetFor(start, found, options);
   const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
   let inVain = 0;
+  let { failure } = found;
   const isGoodEnough = (length: number): boolean =>
     length <= (options.shortEnough ?? 0) ||
     (options.isHasty === true && length <= haste.commands && inVain >= haste.executionsInVain);
-  return shrink(withoutContext(start), {
+  const shrunk = await shrink(withoutContext(start), {
     ...{ arbitrary, executions: options.executions, atOnce: most },
     isDone: ({ commands }) => isGoodEnough(commands.length) || isOver(endMs),
     attempt: async (candidates) => {
       const tried = candidates.filter(({ value }) => isPromising(value));
-      const failed = await Promise.all(tried.map(({ value }) => failsAgain(value, found, options)));
-      const better = tried[failed.indexOf(true)];
+      const failures = await Promise.all(tried.map(({ value }) => sameFailureIn(value, found, options)));
+      const place = failures.findIndex((each) => each !== undefined);
+      const better = tried[place];
+      failure = failures[place] ?? failure;
       inVain = better === undefined ? inVain + tried.length : 0;
       if (better !== undefined) options.onBetter?.(better.value);
       return { executions: tried.length, better };
     },
   });
+  return { ...shrunk, failure };
 }
 
 /** Whether the candidate fails as the original did: the same property in the same way. */
@@ -91,9 +103,17 @@ export async function failsAgain(
   found: ScenarioFinding,
   options: MinimizeOptions,
 ): Promise<boolean> {
+  return (await sameFailureIn(candidate, found, options)) !== undefined;
+}
+
+async function sameFailureIn(
+  candidate: Scenario,
+  found: ScenarioFinding,
+  options: MinimizeOptions,
+): Promise<Failure | undefined> {
   const judge = judgeOf(options, options.properties);
-  const isSeen = (): boolean => judge.failures.some((failure) => isSame(failure, found.failure));
-  const untilSeen = (): 'stop' | undefined => (isSeen() ? 'stop' : undefined);
+  const seen = (): Failure | undefined => judge.failures.find((failure) => isSame(failure, found.failure));
+  const untilSeen = (): 'stop' | undefined => (seen() === undefined ? undefined : 'stop');
   try {
     await runOn(options.adapter, candidate, judge, untilSeen, options.endMs);
   } catch (error) {
@@ -103,7 +123,8 @@ export async function failsAgain(
   for (const other of judge.failures) {
     if (!isSame(other, found.failure)) options.onOther?.({ ...originOf(found), failure: other, scenario: candidate });
   }
-  return isSeen() && options.isFalseAlarm?.(candidate) !== true;
+  const failure = seen();
+  return failure === undefined || options.isFalseAlarm?.(candidate) === true ? undefined : failure;
 }
 
 /** A wrong answer or an exception spoils one scenario only, where each gets a cluster of its own. Other faults mean that the target is gone. */
