@@ -85,6 +85,7 @@ const formerKinds: Readonly<Record<string, readonly string[]>> = {
     'medium changed',
     'another copy removed',
   ],
+  'lagging copy removed': ['new copy removed'],
   'visible below quorum': ['success below quorum'],
   'never held by a quorum': ['success below quorum', 'visible below quorum'],
   'visible on no replica': ['success below quorum', 'visible below quorum'],

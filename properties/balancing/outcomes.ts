@@ -27,6 +27,8 @@ import { basisOfSource, lighterOrigins, sourceNotRelieved } from './origins.ts';
 
 const common = { suite: 'balancing', needs: ['advance'] } as const;
 
+const laggingCopyRemoved = 'lagging copy removed';
+
 /** What becomes of moves (R23, R27; balancing.md#which-moves-are-chosen). */
 export const moveOutcomes: readonly Property[] = [
   {
@@ -63,10 +65,14 @@ export const moveOutcomes: readonly Property[] = [
     title: 'after a move the copy on the former backend is the one that goes',
     clauses: ['R11', 'R23'],
     basis: stated('Replica balancing', 'the replica that a move drops is the one on the backend with high load', 'R23'),
-    basisOfKinds: basisOfSource,
+    basisOfKinds: {
+      ...basisOfSource,
+      // The documentation also says that a lagging replica is the first to go.
+      [laggingCopyRemoved]: convention('TabletScheduler', 'a new copy that has missed a write may catch up first'),
+    },
     level: 'must',
     // Which copy is left stays as it is, whenever somebody looks.
-    conclusive: ['new copy removed'],
+    conclusive: ['new copy removed', laggingCopyRemoved],
     form: 'eventually',
     start: watchLeftovers,
   },
@@ -274,8 +280,12 @@ function judgeLeftover(
   if (hasLeft) return;
   const moved = `${Tablets.describe(tablet)} was moved from backend ${move.SrcBe} to ${move.DestBe}`;
   const hasRelievedLighter = lighter.some((id) => Tablets.rowOn(tablet, id) === undefined);
+  const mayHaveLagged = !wasCurrent && tablet.visibleVersion > move.VisibleVer;
   if (Tablets.rowOn(tablet, move.DestBe) === undefined)
-    about(say, tablet).violated('new copy removed', `${moved}, and the new copy was removed`);
+    about(say, tablet).violated(
+      mayHaveLagged ? laggingCopyRemoved : 'new copy removed',
+      `${moved}, and the new copy was removed`,
+    );
   else
     about(say, tablet).violated(
       hasRelievedLighter ? 'another copy removed' : sourceNotRelieved,
