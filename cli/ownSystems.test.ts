@@ -89,3 +89,12 @@ test('a damaged snapshot is not said to lack the files of StarRocks, unless it h
   const textWith = (path: string) => Folders.damageText([{ ...folder, files: [{ path, bytes: 1, etag: '' }] }]);
   expect([textWith('snapshot'), textWith('VERSION')]).toEqual(['is not intact', expect.stringMatching(/^lacks ROLE/)]);
 });
+
+test('an intact snapshot with files of its own may have one whose name StarRocks uses too', () => {
+  const folder = { volume: 'v1', serviceId: 's', name: 'n', feJournalId: 1, starmgrJournalId: 1, isIntact: true };
+  const isRestorableWith = (...paths: string[]) =>
+    Folders.isRestorable({ ...folder, files: paths.map((path) => ({ path, bytes: 1, etag: '' })) });
+  expect(isRestorableWith('image', 'VERSION')).toBe(true);
+  expect(isRestorableWith('v2/data', 'ROLE')).toBe(true);
+  expect(isRestorableWith('v2/image.1', 'VERSION')).toBe(false);
+});

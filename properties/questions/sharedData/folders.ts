@@ -17,9 +17,13 @@ const identities = memoizedLatest(
   ),
 );
 
-/** The documentation names no files. Of a folder that has none of those of StarRocks, only the target can tell whether it is whole. */
+/**
+ * The documentation names no files. Of a folder with other files than those of StarRocks, only the target can tell whether it is whole.
+ * Any program may have a file `VERSION` or `ROLE`, so those two say nothing.
+ */
 export function hasOwnLayout({ files }: SnapshotFolderView): boolean {
-  return files.length > 0 && !files.some(({ path }) => /^(?:VERSION$|ROLE$|v2\/|starmgr\/image\.)/.test(path));
+  const telling = files.filter(({ path }) => path !== 'VERSION' && path !== 'ROLE');
+  return telling.length > 0 && !telling.some(({ path }) => /^(?:v2\/(?:image|checksum)|starmgr\/image)\./.test(path));
 }
 
 /** Parts without which nothing can be restored, that a folder lacks (storage.md#files). */
