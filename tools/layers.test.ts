@@ -206,7 +206,8 @@ describe('no import goes round the linter', () => {
   test('there is something to look at', () => expect(sources.length).toBeGreaterThan(100));
 
   test.each([
-    ['import types', /(?<!await |\.)\bimport\s*\(/, []],
+    // The watchdog's thread is started from a text, which imports two modules of Node.js.
+    ['import types', /(?<!await |\.)\bimport\s*\(/, ['adapters/module/watchdog.ts']],
     // The user's own adapter, the examples and the mutated copy of the model are no modules of any layer.
     [
       'computed specifiers',

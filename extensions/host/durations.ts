@@ -356,6 +356,8 @@ export const durations = {
 
   /** The life of one system under test. */
   runner: {
+    /** A call that takes this long counts as hanging, when the kit asks whether a system is silent. */
+    slowCallMs: (settleMs: number) => settleMs / 10,
     /** A first start may have to build images and to elect a leader. */
     openMs: 300_000,
     /** A driver's `close` gets this long at least, after which the kit ends its processes itself. */

@@ -55,7 +55,9 @@ export class Pace {
 
   /** Whether at least half of the latest calls hang, or took long to fail. */
   isSilent(settleMs: number): boolean {
-    return 2 * countOf(this.#calls, ({ tookMs }) => tookMs >= settleMs / 10) >= this.#calls.length;
+    return (
+      2 * countOf(this.#calls, ({ tookMs }) => tookMs >= durations.runner.slowCallMs(settleMs)) >= this.#calls.length
+    );
   }
 
   /** What shows that the machine was too slow during this scenario, if it was. */
