@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../adapters/adapter.ts';
+import { memoryAdapter } from '../adapters/memory.ts';
+import { withFault } from '../adapters/mutants/mutant.ts';
 import type { Judge } from '../engine/index.ts';
 import { judgeFor, seenAfter } from '../engine/testing/index.ts';
+import { plainCluster, plainDisk } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { at, set } from '../model/util/vector.ts';
-import type { ReplicaStatusRow, TaskRow } from '../model/views/replication.ts';
+import type { ReplicaStatusRow, SlotsRow, TaskRow } from '../model/views/replication.ts';
 import { Cluster, Tablets, Tasks } from './questions/index.ts';
 
 /** False alarms that a real frontend has raised, each beside the nearest case that must still fail. */
@@ -330,4 +333,36 @@ test.each([
   expect(judge.failures.map(({ kind }) => kind)).toEqual(expected);
   // A task that is excused does not count.
   expect([...judge.exercised]).toEqual([expected.length]);
+});
+
+describe('SC-12: a new replica goes to SSD, while no clone uses a disk of HDD that has room', () => {
+  const topology = plainCluster(3, () => [{ ...plainDisk, medium: 'SSD' }, plainDisk]);
+  const commands: Command[] = [
+    { do: 'createTable', table: 't1', replicationNum: 1, partitions: ['p1'], buckets: 1 },
+    { do: 'advance', seconds: 60 },
+    { do: 'alterReplicationNum', table: 't1', replicationNum: 2 },
+    ...Array.from({ length: 60 }, (): Command => ({ do: 'advance', seconds: 1 })),
+  ];
+
+  test.each<[string, Partial<SlotsRow>, string[]]>([
+    ['all its slots are free', {}, ['wrong medium']],
+    ['one of its slots is lost, and another is free', { AvailSlots: 1, TotalSlots: 2 }, ['wrong medium']],
+    ['its only slot is lost', { AvailSlots: 0, TotalSlots: 1 }, []],
+  ])('%s', (_, counts, expected) => {
+    const session = memoryAdapter(profile, { rules: withFault({ suitsMedium: () => true }) }).open(topology);
+    const look = (): Observation => {
+      const seen = session.observe();
+      return { ...seen, slots: seen.slots.map((path) => ({ ...path, ...counts })) };
+    };
+    const play = (judge: Judge): void => {
+      let before = look();
+      for (const command of commands) {
+        const outcome = session.apply(command, []);
+        const after = look();
+        judge.feed(command, outcome, before, after);
+        before = after;
+      }
+    };
+    expect(failuresOf('SC-12', play)).toEqual(expected);
+  });
 });

@@ -12,6 +12,7 @@ import {
   type Property,
   roomsIn,
   type Say,
+  Slots,
   type Step,
   stated,
   Tablets,
@@ -196,9 +197,9 @@ function mayHaveBeenBusy(step: Step, { BackendId, TabletId }: ReplicaStatusRow):
   const clones = [...before.running, ...after.running, ...after.ended].filter(
     (task) => task.TabletId !== TabletId && (task.SrcBe === BackendId || task.DestBe === BackendId),
   );
-  return before.slots.some(
-    ({ BeId, TotalSlots, AvailSlots }) => BeId === BackendId && (AvailSlots <= 0 || clones.length >= TotalSlots),
-  );
+  const paths = [...before.slots, ...after.slots].filter(({ BeId }) => BeId === BackendId);
+  const wasFull = before.slots.some(({ BeId, AvailSlots }) => BeId === BackendId && AvailSlots <= 0);
+  return wasFull || paths.some((path) => clones.length >= Slots.usableIn(step, path));
 }
 
 function mayNeedFullClone(step: Step, say: Say, memory: Memory, { is, lagging }: Repair): boolean {

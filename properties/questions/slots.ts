@@ -49,11 +49,27 @@ const neverFullIn = memoizedLatest((step: Step) => memoized((path: SlotsRow) => 
 
 function hadFewClones(step: Step, path: SlotsRow): boolean {
   const { before, after } = step;
-  const tasks = [...before.running, ...after.running, ...after.ended];
-  // In a release moves take the same slots, whatever the profile says. SL-9 objects to that.
-  const takers = step.isReal === true ? tasks.filter((task) => areUsedBy(task, path)) : takersOf(path, tasks, step);
+  const takers = holdersOf(path, [...before.running, ...after.running, ...after.ended], step);
   const clones = new Set(takers.map((task) => `${Tasks.identity(task)} ${task.LstSched}`));
-  return clones.size < path.TotalSlots && !Tasks.hasHiddenClone(step);
+  return clones.size < usableIn(step, path) && !Tasks.hasHiddenClone(step);
+}
+
+/** In a release moves take the same slots as repairs, whatever the profile says. SL-9 objects to that. */
+function holdersOf(path: SlotsRow, tasks: readonly TaskRow[], step: Step): TaskRow[] {
+  return step.isReal === true ? tasks.filter((task) => areUsedBy(task, path)) : takersOf(path, tasks, step);
+}
+
+/**
+ * How many slots of the path clones could get all through the step. A slot that is neither free nor held by a clone is
+ * lost (clones.md#disks-that-come-back). SL-2 and SL-4 object to that; no other property may count on such a slot.
+ */
+export function usableIn(step: Step, path: SlotsRow): number {
+  const lost = [step.before, step.after].flatMap(({ slots, running }) =>
+    slots
+      .filter(({ BeId, PathHash }) => BeId === path.BeId && PathHash === path.PathHash)
+      .map(({ TotalSlots, AvailSlots }) => TotalSlots - AvailSlots - holdersOf(path, running, step).length),
+  );
+  return path.TotalSlots - Math.max(0, ...lost);
 }
 
 /** How it is called when moves take slots that are listed, although the documents give them slots of their own (R31). */

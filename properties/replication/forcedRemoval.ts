@@ -9,6 +9,7 @@ import {
   Faults,
   roomsIn,
   type Say,
+  Slots,
   type Step,
   Tablets,
   Tasks,
@@ -89,6 +90,7 @@ function freeBackend(step: Step, tablet: TabletView, removal: TaskRow): BackendV
       isRoomy(backend) &&
       isRoomy(Cluster.backendWithId(before, backend.id)) &&
       Tablets.rowOn(tablet, backend.id) === undefined &&
+      after.slots.every((path) => path.BeId !== backend.id || Slots.usableIn(step, path) > 0) &&
       wasFreeUntil(step, removal, backend.id),
   );
 }
