@@ -24,6 +24,14 @@ const PROGRAM_START = /^(#!|.ELF|\xcf\xfa\xed\xfe)/;
 /** Settings are also written as code, as in `config.py` or `env.sh`. */
 const SETTINGS_NAME = /^\.|(^|[._-])(env|config|conf|settings|secrets?|credentials?|keys?)\./i;
 
+/** The first group of each is a secret within a text of a program: a connection string, a statement, or a key. */
+const IN_LITERAL = [
+  /(?:[?&]|=[^\s"'`;,]{0,200}[ ;])(?:password|pwd)=([^\s"'`;&]+)/gi,
+  /["'`]\w+:([^\s"'`]{1,200})@(?:tcp|unix)\(/g,
+  /\b(?:identified by +|password +|pragma (?:re)?key *= *)\\?'([^'\\\s]+)\\?'/gi,
+  /PRIVATE KEY-----(?:\\n|\s)+([\w+/]{20,})/g,
+];
+
 /** Whether a file is a program. Any other file may hold settings, and so secrets. */
 export function isProgram(path: string, content: Buffer): boolean {
   const name = basename(path);
@@ -69,8 +77,9 @@ export function secretsOfProgram(path: string, text: string): readonly string[] 
     namesPassword(name) || (isSecretName(name) && looksRandom(value)) ? value : [],
   );
   const isShell = /\.(ba)?sh$/.test(path) || /^#!.*\b(ba|da)?sh\b/.test(text);
-  const found = [...assigned, ...secretsOfUrls(text), ...(isShell ? passwordsInCommand(text) : [])];
-  return found.filter((value) => isPassword(value) && !/[$`{]/.test(value));
+  const within = IN_LITERAL.flatMap((pattern) => [...text.matchAll(pattern)].map(([, value = '']) => value));
+  const found = [...assigned, ...within, ...secretsOfUrls(text), ...(isShell ? passwordsInCommand(text) : [])];
+  return found.filter((value) => isPassword(value) && !/[$`{]|^%[sv]$/.test(value));
 }
 
 function noteSettingsFile(path: string, text: string): void {

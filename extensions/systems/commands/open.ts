@@ -19,7 +19,7 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 import { ONLY_ONE_NODE } from '../stores/driver/library.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { type StoreFile, storeFile } from './file.ts';
-import { addProof } from './proof/proof.ts';
+import { addProof, type Library } from './proof/proof.ts';
 import { Turns } from './turns.ts';
 
 const NODE = 'store';
@@ -64,6 +64,11 @@ class CommandNode implements CommandCalls {
     await this.processes.run('sh', this.#shellWords(command), { env: this.#variables }).catch((error: unknown) => {
       throw new CommandError('setup', messageOf(error).replace(/^sh /, ''));
     });
+  }
+
+  /** Runs a script of the kit with the variables of the commands. */
+  runScript(script: string, path: string): Promise<unknown> {
+    return this.processes.run('sh', ['-c', script, path], { env: this.#variables });
   }
 
   send(id: string, value?: string): Promise<Answer> {
@@ -167,6 +172,13 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
     const processes = new Processes({ nemesis: 'crash-points' });
     const node = new CommandNode(file, folder, processes);
     if (setup !== undefined) await setups.alone(() => node.setUp(setup));
+    const library: Library = {
+      file,
+      folder,
+      data: processes.folder(NODE),
+      settleMs: node.settleMs,
+      runScript: (script, name) => setups.alone(() => node.runScript(script, name)),
+    };
     return {
       nodes: [NODE],
       settleMs: node.settleMs,
@@ -179,8 +191,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       ...(serverVersion !== undefined && { serverVersion }),
       ...(notPromised !== undefined && { notPromised }),
       unavailable: ADVICE,
-      addProof: async (destination, state) =>
-        addProof(destination, { file, folder, data: processes.folder(NODE), settleMs: node.settleMs }, state),
+      addProof: (destination, state) => addProof(destination, library, state),
       start: () => node.start(),
       stop: () => node.stop(),
       stopGracefully: () => node.shutDown(),

@@ -10,6 +10,9 @@ import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import { namedFiles } from './namedFiles.ts';
 
 const PROGRAM = `cd "$DATA"
+check=.$(echo "$STORE_KEY" | cksum | tr -d ' ')
+[ "$1" = write ] || [ -e $check ] || [ ! -e .keyed ] || { echo 'wrong key' >&2; exit 1; }
+[ -e .keyed ] || { : >$check && sync . && : >.keyed && sync .; }
 [ "$1" = write ] || { set -- w*; [ ! -e "$1" ] || cat "$@"; exit; }
 while read -r id value; do echo "$id $value" >.new && sync .new && mv .new $id && $LAST_STEP && echo $id; done`;
 
@@ -62,6 +65,11 @@ describe.skipIf(await straceObstacle())('a library that does not sync its folder
     });
     writeFileSync(settings, '');
     expect(reproduce()).toEqual({ status: 1, text: expect.stringMatching(/^lost: \d+ of \d+ .* missing: w\d+/) });
+  });
+
+  test('is not accused under a wrong key', () => {
+    const ended = run(join(sent, 'reproduce.sh'), { ...env, STORE_KEY: 'another' });
+    expect(ended).toEqual({ status: 2, text: expect.stringContaining('cannot even read the undamaged store') });
   });
 
   test.runIf(hasDisks)('loses them on a real disk too', () => {

@@ -3,16 +3,26 @@
  * `reproduce.sh` reads that state, and `real-disk.sh` has the library itself reach the failure on a real file system.
  */
 
-import { constants, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { makeFolders } from '../../../../adapters/folders.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
-import { redact } from '../../../host/processes/secrets.ts';
+import { holdsSecret, redact } from '../../../host/processes/secrets.ts';
 import { runsForEachId } from '../../clients/commands.ts';
+import { WITHHELD } from '../../stores/crashPoints/keep.ts';
 import type { FailedState } from '../../stores/driver/library.ts';
 import { valueFor } from '../../stores/workloads/values.ts';
 import type { StoreFile } from '../file.ts';
-import { type Needs, needsOf, supplyList } from './supplies.ts';
+import { commandsOf, type Needs, needsOf, supplyList } from './supplies.ts';
 
 /** A store file, and where it has run. */
 export interface Library {
@@ -22,6 +32,8 @@ export interface Library {
   /** The value of `$DATA`. */
   readonly data: string;
   readonly settleMs: number;
+  /** Runs a script with the variables of the commands, and with this path as `$0`. */
+  runScript(script: string, path: string): Promise<unknown>;
 }
 
 /** A read of the scripts may take so many times as long as one of the kit, since they may meet a slower machine. */
@@ -59,6 +71,17 @@ fi
 mount -t tmpfs work /dev/shm || exit 2
 export TMPDIR=/dev/shm`;
 
+/**
+ * Writes one id with the user's own settings, and keeps that store in `sound/` if it can also be read at another path.
+ * It tells a wrong key from the failure, and says no more of the key than the failed state does.
+ */
+const SOUND_STORE = `folder=$first_folder
+export DATA="$work/first"
+mkdir "$DATA" "$work/sound" && new_lines 1 1 >"$work/sound/written.txt" || exit
+set_up && store <"$work/sound/written.txt" && cp -a "$DATA" "$work/sound/store" && mv "$DATA" "$work/moved" || exit
+DATA=$work/moved
+[ -z "$(judge "$work/sound/written.txt" "$work/sound/written.txt" /dev/null)" ] && mv "$work/sound" "$here"`;
+
 const partOfScript = (name: string): string => readFileSync(new URL(`./${name}`, import.meta.url), 'utf8');
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
@@ -66,7 +89,7 @@ function assignments(variables: Readonly<Record<string, unknown>>, before = ''):
   return Object.entries(variables).map(([name, value]) => `${before}${name}=${shellWord(String(value))}`);
 }
 
-function commonSettings({ file, folder, data, settleMs }: Library, { variables }: Needs): readonly string[] {
+function commonSettings({ file, folder, data, settleMs }: Library, variables: Needs['variables']): readonly string[] {
   return [
     ...assignments({
       runs_for_each_id: runsForEachId(file) ? 'yes' : 'no',
@@ -115,19 +138,33 @@ function copyPrograms(destination: string, folder: string, { programs }: Needs):
   }
 }
 
+async function addSoundStore(destination: string, library: Library): Promise<void> {
+  const script = [...commonSettings(library, commandsOf(library.file)), partOfScript('common.sh'), SOUND_STORE];
+  const sound = resolve(destination, 'sound');
+  const holdsNoSecret = (): boolean =>
+    readdirSync(sound, { recursive: true, encoding: 'utf8' })
+      .map((name) => join(sound, name))
+      .every((path) => !lstatSync(path).isFile() || !holdsSecret(readFileSync(path)));
+  const isFit = await library.runScript(script.join('\n'), sound).then(holdsNoSecret, () => false);
+  if (!isFit) rmSync(sound, { recursive: true, force: true });
+}
+
 /** Adds the scripts, the programs that the commands name, and the trace to a folder that `keepState` has written. */
-export function addProof(destination: string, library: Library, state: FailedState): void {
+export async function addProof(destination: string, library: Library, state: FailedState): Promise<void> {
   const { valueBytes } = library.file;
   const at = (name: string): string => join(destination, name);
   const finding = [state.crash, `allowed by ${state.rule}`, ''];
   const needs = needsOf(library.file, library.folder);
-  const common = [...commonSettings(library, needs), '', partOfScript('common.sh')];
+  const common = [...commonSettings(library, needs.variables), '', partOfScript('common.sh')];
   const ofRealDisk = realDiskSettings(state);
   // A library has no server that this script could start.
   rmSync(at('start.sh'));
   copyPrograms(at('program'), library.folder, needs);
   const supplies = supplyList(needs);
-  if (supplies.length > 0) writeFileSync(at('supply.txt'), linesOf(supplies));
+  if (supplies.length > 0) {
+    writeFileSync(at('supply.txt'), linesOf(supplies));
+    if (!existsSync(at(WITHHELD))) await addSoundStore(destination, library);
+  }
   const written = valueBytes === undefined ? [] : state.written.map((id) => `${id} ${valueFor(id, { valueBytes })}`);
   writeFileSync(at('written.txt'), linesOf(written));
   const keys = state.keys.map(({ key, values }) => [key, ...values.map((value) => value || '-')].join(' '));

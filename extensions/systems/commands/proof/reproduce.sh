@@ -9,6 +9,18 @@ if [ -e "$here/withheld.txt" ]; then
 fi
 find_program "$@"
 
+# Under a wrong key, any state looks damaged.
+if [ -d "$here/sound" ]; then
+  export DATA="$work/sound"
+  cp -a "$here/sound/store" "$DATA" || exit 2
+  judge "$here/sound/written.txt" "$here/sound/written.txt" /dev/null >"$work/verdict"
+  if [ -s "$work/verdict" ]; then
+    cat "$work/verdict" >&2
+    echo 'The commands cannot even read the undamaged store in sound/. Check what you have supplied, such as a key.' >&2
+    exit 2
+  fi
+fi
+
 # The copy gets the path that the folder had, since its files may name that path.
 if mkdir "$(dirname "$first_data")" 2>/dev/null; then made=$(dirname "$first_data"); fi
 export DATA="${made:-$work}/store"

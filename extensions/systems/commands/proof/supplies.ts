@@ -41,13 +41,15 @@ function withheldAmong(variables: Readonly<Record<string, string>>): readonly Su
   });
 }
 
-export function needsOf({ setup = '', write, read, compact = '', env = {} }: StoreFile, folder: string): Needs {
-  const own = Object.entries(env).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
+/** The commands under the names that the scripts have for them. */
+export function commandsOf({ setup = '', write, read, compact = '' }: StoreFile): Readonly<Record<string, string>> {
+  return { setup_command: setup, write_command: write, read_command: read, compact_command: compact };
+}
+
+export function needsOf(file: StoreFile, folder: string): Needs {
+  const own = Object.entries(file.env ?? {}).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
   const all: Readonly<Record<string, string>> = {
-    setup_command: setup,
-    write_command: write,
-    read_command: read,
-    compact_command: compact,
+    ...commandsOf(file),
     ...Object.fromEntries(own.map(([name, value]) => [name, String(value)])),
   };
   const withheldVariables = withheldAmong(all);

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { secretsOfProgram } from './settings.ts';
+
+test.each([
+  'connect("host=db user=app password=hunter22")',
+  'open("Data Source=a.db;Mode=rw;Password=hunter22")',
+  'getConnection("jdbc:h2:file:a?user=sa&password=hunter22")',
+  'sql.Open("mysql", "app:hunter22@tcp(db)/shop")',
+  `db.execute("PRAGMA key = 'hunter22'")`,
+  "CREATE ROLE app PASSWORD 'hunter22';",
+])('a program holds a secret in %s', (text) => {
+  expect(secretsOfProgram('store.py', text)).toEqual(['hunter22']);
+});
+
+test.each([
+  "config['password'] = os.environ['PW']",
+  'connect(host="db", password=password)',
+  'connect("host=db password=%s" % given)',
+  `db.execute(f"PRAGMA key = '{key}'")`,
+])('a program holds none in %s', (text) => {
+  expect(secretsOfProgram('store.py', text)).toEqual([]);
+});
