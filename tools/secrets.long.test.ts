@@ -5,6 +5,7 @@
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -26,7 +27,9 @@ type Plant = (place: string) => string;
 interface Project {
   readonly files: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
-  /** The command lines of the kit. */
+  /** The kit by default. */
+  readonly program?: string;
+  /** Its command lines. */
   readonly runs: readonly string[];
   /** What the outputs must have, which shows that the kit has quoted the program, or written the files in question. */
   readonly proofs: readonly string[];
@@ -136,7 +139,7 @@ function moduleProject(): Project {
     export const early = fail;
     export default (profile) => {
       const adapter = memoryAdapter(profile);
-      return { ...adapter, open: (...given) => ({ ...adapter.open(...given), apply: fail }) };
+      return { ...adapter, open: (...given) => Object.assign(adapter.open(...given), { apply: fail }) };
     };`;
   return {
     files: { 'adapter.mjs': adapter },
@@ -145,6 +148,58 @@ function moduleProject(): Project {
       'doctor --target module:adapter.mjs#early',
     ],
     proofs: ['printed ***'],
+  };
+}
+
+function vitestProject(): Project {
+  const test = `import { conformance } from '${library('cli/vitest.js')}';
+    import adapter from './adapter.mjs';
+    conformance({ adapter, suites: ['quorum'], runs: 1, shrinkExecutions: 0 });`;
+  return {
+    files: { ...moduleProject().files, 'own.test.mjs': test },
+    program: join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs'),
+    runs: ['run --no-cache'],
+    proofs: ['printed ***'],
+  };
+}
+
+/** A release whose frontend prints its configuration and its environment, and ends. It lacks a backend. */
+function releaseProject(plant: Plant, folder: string): Project {
+  const script = `settings=$(tr '\\r' '\\n' <"$(dirname "$0")/../conf/fe.conf" | grep -iE 'password|secret')
+    echo printed $(echo "$settings" | cut -d= -f2) ${ENVIRONMENT}; exit 1`;
+  return {
+    env: { JAVA_HOME: `${folder}/java`, TABLETPROOF_ALLOW_UNCONFINED: '1' },
+    files: {
+      'java/bin/java': '',
+      'release/fe/bin/start_fe.sh': script,
+      'release/fe/conf/fe.conf': `ssl_keystore_password = ${plant('fe.conf')}\n`,
+      'release/fe/lib/empty': '',
+      'added.conf': `aws_s3_secret_key = ${plant('the added configuration')}\n`,
+    },
+    runs: [
+      'certify --target frontend:release/fe?clock=real&conf=added.conf',
+      'certify --target cluster:release --out second',
+      'certify --target backend:release --out third',
+    ],
+    proofs: ['printed ***', 'start_be.sh'],
+  };
+}
+
+/** Files that are refused at a line with a secret. */
+function refusedProject(plant: Plant): Project {
+  const login = `mysql://root:${plant('a URL in a file')}@127.0.0.1:1/`;
+  return {
+    files: {
+      'cluster.yaml': `url: ${login}\nenvironment: { ROOT_PASSWORD: "${plant('a container')} }\n`,
+      'typed.yaml': stringify({ nodes: login, bucket: { secretKey: [plant('the key of a bucket')] } }),
+      'session.txt': `$ mysql -uroot -p${plant('a pasted command')}\nmysql> CREATE USER a IDENTIFIED BY '${plant('a pasted statement')}';\n`,
+      'run.jsonl': `{"target": "${login}\n`,
+    },
+    runs: [
+      ...['cluster', 'typed'].map((name) => `certify --target containers:${name}.yaml`),
+      ...['session.txt', 'run.jsonl'].map((name) => `certify --target recording:${name}`),
+    ],
+    proofs: ['cluster.yaml', 'typed.yaml', 'session.txt', 'run.jsonl'],
   };
 }
 
@@ -228,7 +283,7 @@ function composeProject(plant: Plant): Project {
 }
 
 /** What the kit has printed, and the files that it has written, by their names. */
-async function outputsOf({ files, env, runs }: Project, folder: string, plant: Plant) {
+async function outputsOf({ files, env, runs, program = builtProgram }: Project, folder: string, plant: Plant) {
   for (const [name, text] of Object.entries(files)) {
     makeFolders(dirname(join(folder, name)));
     writeFileSync(join(folder, name), text);
@@ -237,7 +292,7 @@ async function outputsOf({ files, env, runs }: Project, folder: string, plant: P
   const outputs = new Map<string, string>();
   for (const line of runs)
     await new Promise((resolve) =>
-      execFile(process.execPath, [builtProgram, ...line.split(' ')], options, (_, out, err) =>
+      execFile(process.execPath, [program, ...line.split(' ')], options, (_, out, err) =>
         resolve(outputs.set(line.replace(/:[^:]*@/, '@'), out + err)),
       ),
     );
@@ -257,6 +312,9 @@ const kinds: readonly [string, (plant: Plant, folder: string) => Project | Promi
   ['a driver', driverProject, true],
   ['a program', programProject, true],
   ['a module', moduleProject, true],
+  ['vitest', vitestProject, true],
+  ['a release of StarRocks', releaseProject, process.platform === 'linux'],
+  ['containers and recordings', refusedProject, true],
   ['a MySQL target', mysqlProject, true],
   ['a compose file without a block', initProject, succeeds('docker compose version || docker-compose version')],
   ['a compose file', composeProject, process.env.TABLETPROOF_TEST_ENGINE === '1'],

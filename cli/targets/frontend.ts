@@ -6,17 +6,17 @@ import { addedConfiguration } from '../../extensions/simulation/launching/config
 import { readTextFile } from '../../fixtures/fileForm.ts';
 import { type Profile, profileNames } from '../../model/profile.ts';
 import { FRONTEND_LOG, MOST_FRONTENDS } from '../../reports/logs.ts';
-import { isOrdinary, secretsIn } from '../../reports/redactor.ts';
 import { plain } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { progressLine, silent } from '../progress.ts';
-import { secretsOf, targetBucketOptions } from '../s3Access.ts';
+import { targetBucketOptions } from '../s3Access.ts';
 import { PASSWORD_VARIABLE, redactor } from '../secrets.ts';
 import type { FrontendAdapter, FrontendOptions, FrontendSource } from '../startFrontend.ts';
 import { integerValue } from '../values.ts';
 import { withTestcontainers } from './containers.ts';
+import { cleanLogs, secretsOfFrontend } from './frontendSecrets.ts';
 import type { OpenTarget, TargetKind, TargetSpec, TargetWishes } from './target.ts';
 
 const parameterNames = ['clock', 'conf', 'confined', 'debug', 'frontends', 'keep', 'pauses', 'release', 'timings'];
@@ -131,12 +131,6 @@ function configurationIn(path: string): readonly string[] {
   return asUsage(() => addedConfiguration(readTextFile(path).split('\n'), path));
 }
 
-/** Reports quote the configuration, which may have the keys of a store. Names such as `max_short_key_size` have a number. */
-function secretsOfConfiguration(lines: readonly string[]): readonly string[] {
-  const settings = lines.map((line) => /^\s*(\S+?)\s*=\s*(.*?)\s*$/.exec(line)?.slice(1) ?? []);
-  return secretsIn(Object.fromEntries(settings)).filter((secret) => !isOrdinary(secret));
-}
-
 /** What is wrong with the name of a target is the user's to correct. The messages repeat no password. */
 function asUsage<T>(read: () => T): T {
   try {
@@ -153,8 +147,15 @@ function specOf(name: string, source: FrontendSource, options: (wishes: TargetWi
     picksDeviations: true,
     open: async (profile, wishes) => {
       const own = { release: wishes.release, hasSharedData: wishes.hasSharedData === true, ...options(wishes) };
-      const target = await opened(name, await started(source, own, profile, wishes), own);
-      return { ...target, withUsualSettings: usualFrontend(source, { ...own, profile }, wishes) };
+      const secrets = secretsOfFrontend(own);
+      const adapter = await started(source, own, profile, wishes).catch((error: unknown) => {
+        if (error instanceof Error) error.message = redactor(secrets)(error.message);
+        cleanLogs(wishes.logFolder, secrets);
+        throw error;
+      });
+      const target = await opened(name, adapter, own, secrets);
+      const close = () => target.close().finally(() => cleanLogs(wishes.logFolder, secrets));
+      return { ...target, close, withUsualSettings: usualFrontend(source, { ...own, profile }, wishes) };
     },
   };
 }
@@ -216,13 +217,14 @@ async function started(
 async function opened(
   name: string,
   adapter: FrontendAdapter,
-  { store, release, hasSharedData = false, hasDefaultTimings = false, configuration = [] }: FrontendOptions,
+  { release, hasSharedData = false, hasDefaultTimings = false, configuration = [] }: FrontendOptions,
+  secrets: readonly string[],
 ): Promise<OpenTarget> {
   const { liveChecks } = await import('../../adapters/starrocks/live/checks.ts');
   const { access, version, logs, remarks, close } = adapter;
   return {
     adapter: { ...adapter, target: adapter.stepping === undefined ? name : withVirtualClock(name) },
-    redact: redactor([access.password, ...secretsOf(store), ...secretsOfConfiguration(configuration)]),
+    redact: redactor([access.password, ...secrets]),
     leftOut:
       'they need a frontend with shared data, which is checked in a run of its own: add --suite snapshot,restore --time 5m',
     release: profileOfRelease(version, release).name,
