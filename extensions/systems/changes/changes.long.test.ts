@@ -17,6 +17,7 @@ import { tabletproof } from '../../../cli/testing/judging.ts';
 const APPLY_ADVICE = fileURLToPath(new URL('../../../tools/compose/applyAdvice.sh', import.meta.url));
 const CRASH = ['--scenario', 'all nodes crash under load'];
 const PASSWORD = 'from-the-environment';
+const VARIABLES = { REDISCLI_AUTH: PASSWORD, DB_DIR: '/srv/kept', DB_PORT: '6391' };
 
 /** It saves nothing, and no volume holds its folder. */
 const VALKEY = `
@@ -24,9 +25,9 @@ services:
   db:
     image: valkey/valkey:9
     user: root
-    working_dir: /kept
-    command: valkey-server --requirepass \${REDISCLI_AUTH} --save ''
-x-tabletproof: { client: redis, nodes: [db], data: /kept, settleMs: 10000 }`;
+    working_dir: \${DB_DIR}
+    command: valkey-server --requirepass \${REDISCLI_AUTH} --port \${DB_PORT} --save ''
+x-tabletproof: { client: redis, nodes: [db], data: "\${DB_DIR}", settleMs: 10000 }`;
 
 const POSTGRES = `
 services:
@@ -73,7 +74,7 @@ function project(text: string) {
   writeFileSync(file, text);
   mkdirSync(out);
   writeFileSync(safer, 'services: {}\n');
-  vi.stubEnv('REDISCLI_AUTH', PASSWORD);
+  for (const [name, value] of Object.entries(VARIABLES)) vi.stubEnv(name, value);
   return {
     out,
     safer,
@@ -94,7 +95,9 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE)('the advice for a compose fi
     expect(existsSync(safer)).toBe(false);
     for (const name of ['report.json', 'report.html', 'report.md'])
       expect(readFileSync(join(out, name), 'utf8')).not.toContain(PASSWORD);
-    const cli = 'docker compose exec -T -e REDISCLI_AUTH db valkey-cli';
+    const { changes } = JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'));
+    for (const value of Object.values(VARIABLES)) expect(JSON.stringify(changes)).not.toContain(value);
+    const cli = 'docker compose exec -T -e REDISCLI_AUTH db valkey-cli -p $DB_PORT';
     await follow(`seq 1000 | sed 's/.*/SET k& v/' | ${cli} | grep OK`, `${cli} dbsize`);
   });
 

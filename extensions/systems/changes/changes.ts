@@ -11,7 +11,7 @@ import { listed } from '../../../reports/outline/sentences.ts';
 import { placeOf } from '../compose/file/read.ts';
 import type { FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
-import { foldersInContainer, foldersInMemory, volumesForMemory } from './containers.ts';
+import { foldersInContainer, foldersInMemory, volumesForMemory, writtenFolder } from './containers.ts';
 import { type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
 import { type Migration, migrationOf, needsSteps, stepsOf, undoingStepsOf } from './migration.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
@@ -60,7 +60,9 @@ function instructionFor(site: Site, proposal: Proposal): string {
 /** What would cost data if these proposals were applied without the steps of a migration. */
 function cautionsOf(site: Site, proposals: readonly Proposal[]): readonly string[] {
   const erased = [...new Set(proposals.flatMap(nodesOf))].flatMap((node) =>
-    [...foldersInContainer(site, node), ...foldersInMemory(site, node)].map((folder) => `${folder} of ${node}`),
+    [...foldersInContainer(site, node), ...foldersInMemory(site, node)].map(
+      (folder) => `${writtenFolder(site, serviceOf(site, node), folder)} of ${node}`,
+    ),
   );
   return [
     ...new Set(proposals.flatMap(({ caution }) => caution ?? [])),
@@ -199,7 +201,8 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
   const open = harms.filter((harm) => !outcome.ended.includes(harm));
   const untriedFor = (harm: Harm): readonly Proposal[] => {
     const last = outcome.stayed.get(harm);
-    if (last?.problem.is === 'another violation') return last.proposals;
+    // A trial that could not start leaves its change as untried as it was, and as much in need of its cautions.
+    if (last !== undefined && last.problem.is !== 'refuted') return last.proposals;
     return proposalsFor(harm)
       .filter((each) => last === undefined || !isMergeable(site, each))
       .slice(0, 1);

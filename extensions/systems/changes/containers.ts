@@ -1,25 +1,49 @@
 /** Proposes the changes that concern the containers, and not the servers in them: volumes for their data. */
 
 import { isForData, memoryFoldersOf, normalized } from '../compose/copy/dataFolders.ts';
+import { DATA_FOLDER, writtenForm } from '../compose/file/asWritten.ts';
+import { escaped } from './launch.ts';
 import { nodesOf, type Proposal, serviceOf } from './saferFile.ts';
 import type { Site } from './site.ts';
+
+/** A data folder as the files write it. */
+export function writtenFolder({ sources }: Site, service: string, folder: string): string {
+  return writtenForm(sources, folder, DATA_FOLDER, [service]) ?? escaped(folder);
+}
+
+/** An earlier change may have added a volume, and two folders must not share one. */
+function freeVolumeNames({ cluster }: Site, node: string, count: number): readonly string[] {
+  const taken = Object.keys(cluster.files.project.volumes ?? {});
+  const names = Array.from({ length: taken.length + count }, (_, nth) => `${node}-kept-${nth + 1}`);
+  return names.filter((name) => !taken.includes(name));
+}
 
 function volumesAt(site: Site, title: string, foldersOf: (node: string) => readonly string[]): Proposal | undefined {
   const { nodes, project } = site.cluster;
   // The replicas of one service would share a named volume.
   const mounts = nodes
     .filter((node) => serviceOf(site, node) === node)
-    .flatMap((node) => foldersOf(node).map((folder, nth) => ({ node, folder, name: `${node}-kept-${nth + 1}` })));
+    .flatMap((node) => {
+      const names = freeVolumeNames(site, node, foldersOf(node).length);
+      return foldersOf(node).map((folder, nth) => ({
+        node,
+        folder,
+        written: writtenFolder(site, node, folder),
+        name: names[nth] ?? '',
+      }));
+    });
   if (mounts.length === 0) return undefined;
   const keysOf = (node: string) => {
     const own = mounts.filter((each) => each.node === node);
     const { tmpfs = [] } = project.services[node] ?? {};
     const others = tmpfs.filter((entry) => !own.some(({ folder }) => folder === normalized(entry.replace(/:.*/, ''))));
-    const volumes = own.map(({ name, folder }) => `${name}:${folder}`);
-    return { volumes, ...(others.length < tmpfs.length && { tmpfs: others }) };
+    const volumes = own.map(({ name, written }) => `${name}:${written}`);
+    const asWritten = (entry: string): string =>
+      entry.replace(/[\w./-]+/g, (word) => writtenForm(site.sources, word, /tmpfs|size|mode|[ug]id/, [node]) ?? word);
+    return { volumes, ...(others.length < tmpfs.length && { tmpfs: others.map(asWritten) }) };
   };
   return {
-    title: `${title} ${[...new Set(mounts.map(({ folder }) => folder))].join(', ')}`,
+    title: `${title} ${[...new Set(mounts.map(({ written }) => written))].join(', ')}`,
     against: ['unsynced writes'],
     keys: new Map(mounts.map(({ node }) => [node, keysOf(node)])),
     volumes: mounts.map(({ name }) => name),

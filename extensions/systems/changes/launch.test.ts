@@ -44,6 +44,7 @@ test.each<[string, Start, unknown]>([
 test.each<[string, Start]>([
   ['a mounted script', startOf('/start.sh', ['/start.sh'])],
   ['a script that names no server', startOf('sh -c ./start', ['sh', '-c', './start'])],
+  ['a script that runs as the user postgres', startOf('gosu postgres /start.sh', ['gosu', 'postgres', '/start.sh'])],
   ['a supervisor', startOf('patroni a.yml', ['patroni', 'a.yml'])],
   [
     'a script with a password',
@@ -82,6 +83,8 @@ test.each([
   'redis-server --requirepass hunter2',
   "redis-server --user app on '>hunter2'",
   `redis-server --requirepass ${variable('PASSWORD:-hunter2')}`,
+  `redis-server --requirepass ${variable('PW:-hunter2')}`,
+  "postgres -c 'archive_command=curl https://hooks.example/Zq81xT4mKd7'",
 ])('a password is not repeated: %s', (command) => {
   expect(withOptions(startOf(command, ['redis-server']), PROGRAM, OPTIONS)).toBeUndefined();
 });

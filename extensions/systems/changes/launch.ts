@@ -6,6 +6,7 @@
 
 import { basename } from 'node:path';
 import { commandsAmong, lex, type Token } from '../../../adapters/stdio/words.ts';
+import { secretsOfUrls } from '../../../reports/redactor.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
 import { passwordsOfCommand } from '../compose/file/secrets.ts';
 import type { Launch } from '../compose/file/written.ts';
@@ -29,6 +30,7 @@ const SHELL = /^(ba|a|da)?sh$/;
 const PREFIX = /^(then|else|do|\{|exec|env|nohup|\w+=.*|.*entrypoint(\.sh)?)$/s;
 /** These do the same, after the name of a user. */
 const AS_USER = /^(gosu|su-exec)$/;
+const BEFORE_A_USER = /^(gosu|su-exec|su|runuser|-u|-U)$/;
 
 /** Compose would take a single dollar sign for the start of a variable. */
 export const escaped = (word: string): string => word.replaceAll('$', '$$$$');
@@ -36,10 +38,14 @@ export const escaped = (word: string): string => word.replaceAll('$', '$$$$');
 /** Compose turns two dollar signs into one. A filler takes the place of the other, so that all positions stay. */
 const lexWritten = (text: string) => lex(text.replaceAll('$$', '_$$'));
 
-/** Whether a text of the files has a password in it, and not only the name of a variable. */
+/** Whether a text of the files has a password or the token of a webhook in it, and not only the name of a variable. */
 export function hasPassword(written: Command, known: readonly string[]): boolean {
-  const texts = [written].flat().map((each) => each.replaceAll('$$', '$'));
-  const own = passwordsOfCommand(typeof written === 'string' ? texts.join('') : texts);
+  // The default of a variable is a password too, also while the variable is set.
+  const texts = [written].flat().map((each) => each.replaceAll('$$', '$').replace(/\$\{\w+:?-([^{}]+)\}/g, '$1'));
+  const own = [
+    ...passwordsOfCommand(typeof written === 'string' ? texts.join('') : texts),
+    ...secretsOfUrls(texts.join(' ')),
+  ];
   return own.some((each) => !each.includes('$')) || known.some((each) => texts.join(' ').includes(each));
 }
 
@@ -118,7 +124,11 @@ export function withOptions(start: Start, program: RegExp, options: readonly str
     return changed === undefined ? undefined : { [key]: changed };
   }
   const isOfEntrypoint = written.entrypoint === undefined && /^-|\.conf$/.test(command[0] ?? '');
-  if (!isOfEntrypoint && !all.slice(0, entrypoint.length + 2).some(isServer)) return undefined;
+  // PostgreSQL's user has the name of its program.
+  const first = all
+    .slice(0, entrypoint.length + 3)
+    .filter((_, nth) => !BEFORE_A_USER.test(basename(all[nth - 1] ?? '')));
+  if (!isOfEntrypoint && !first.slice(0, entrypoint.length + 2).some(isServer)) return undefined;
   const own = written.command ?? command.map(escaped);
   if (hasPassword(own, passwords)) return undefined;
   if (typeof own !== 'string') return { command: [...own, ...options] };

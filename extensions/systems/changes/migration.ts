@@ -7,9 +7,10 @@ import { posix } from 'node:path';
 import type { ChangeStep } from '../../../reports/cases/changes.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
-import type { NodeCommand } from '../clients/settings/tuning.ts';
+import { type NodeCommand, PORT_VARIABLE } from '../clients/settings/tuning.ts';
+import { forShell, writtenForm } from '../compose/file/asWritten.ts';
 import { containersOf } from '../compose/file/block.ts';
-import { foldersInContainer, volumesNeededBy } from './containers.ts';
+import { foldersInContainer, volumesNeededBy, writtenFolder } from './containers.ts';
 import { nodesOf, type Proposal, saferFile, serviceOf } from './saferFile.ts';
 import type { Site } from './site.ts';
 
@@ -24,6 +25,8 @@ export interface Migration {
   /** What the running servers are told before the change, and before it is taken back. */
   readonly before: readonly NodeCommand[];
   readonly beforeUndoing: readonly NodeCommand[];
+  /** Whether a server may have to save all its data while it stops. */
+  readonly savesOnStop: boolean;
 }
 
 export function migrationOf(site: Site, given: readonly Proposal[]): Migration {
@@ -36,57 +39,91 @@ export function migrationOf(site: Site, given: readonly Proposal[]): Migration {
       .flatMap((service) => foldersInContainer(site, service).map((folder) => ({ service, folder }))),
     before: given.flatMap(({ before = [] }) => before),
     beforeUndoing: given.flatMap(({ beforeUndoing = [] }) => beforeUndoing),
+    savesOnStop: given.some(({ savesOnStop }) => savesOnStop),
   };
 }
 
 /** Whether it takes more than merging a file, or more than removing that again. */
-export function needsSteps({ copied, before, beforeUndoing }: Migration): boolean {
-  return copied.length + before.length + beforeUndoing.length > 0;
+export function needsSteps({ copied, before, beforeUndoing, savesOnStop }: Migration): boolean {
+  return savesOnStop || copied.length + before.length + beforeUndoing.length > 0;
 }
 
 const compose = (...words: readonly string[]): string => ['docker', 'compose', ...words].map(shellWord).join(' ');
 
+/** Compose kills a server after ten seconds. The data of a rehearsal is saved by then, but that of production may not be. */
+const timeoutOf = ({ savesOnStop }: Migration): readonly string[] => (savesOnStop ? ['--timeout', '3600'] : []);
+
+const firstExport = (needs: readonly string[]): string => (needs.length > 0 ? ` First export ${listed(needs)}.` : '');
+
 /** The login stays in the reader's own variables, which Compose passes on by their names. */
-function stepOf(site: Site, { node, purpose, script, login }: NodeCommand): ChangeStep {
+function stepOf(site: Site, { node, purpose, script, login, port }: NodeCommand): ChangeStep {
   const service = serviceOf(site, node);
   const containers = containersOf(site.cluster.files.project, service);
   const index = containers.length > 1 ? ['--index', String(containers.indexOf(node) + 1)] : [];
-  const variables = Object.entries(login);
-  const needs = listed(variables.map(([name, part]) => `the ${part} in ${name}`));
+  const parts = Object.entries(login);
+  const written = port && writtenForm(site.sources, String(port), /port/i, [service]);
+  const { word = port, variables = [] } = written ? forShell(written) : {};
+  const words = [
+    compose('exec', ...index, ...parts.flatMap(([name]) => ['-e', name])),
+    ...(port === undefined ? [] : [`-e ${PORT_VARIABLE}=${word}`]),
+    ...[service, 'sh', '-ec', script].map(shellWord),
+  ];
   return {
-    text: `On ${node}, ${purpose}.${variables.length > 0 ? ` First export ${needs}.` : ''}`,
-    command: compose('exec', ...index, ...variables.flatMap(([name]) => ['-e', name]), service, 'sh', '-ec', script),
+    text: `On ${node}, ${purpose}.${firstExport([...parts.map(([name, part]) => `the ${part} in ${name}`), ...variables])}`,
+    command: words.join(' '),
   };
 }
 
-const UP: ChangeStep = { text: 'Start the changed services.', command: compose('up', '--detach') };
+function upStep(migration: Migration): ChangeStep {
+  return { text: 'Start the changed services.', command: compose('up', '--detach', ...timeoutOf(migration)) };
+}
+
+/** The steps that take a folder out of the old container, and put it into the new one. */
+function copyingSteps(site: Site, { service, folder }: Migration['copied'][number], nth: number) {
+  const written = writtenFolder(site, service, folder);
+  const { word, variables } = forShell(written.replaceAll('$$', ''));
+  const isFixed = variables.length === 0;
+  const source = isFixed ? shellWord(`${service}:${folder}`) : `${service}:${word}`;
+  const parent = isFixed ? shellWord(`${service}:${posix.dirname(folder)}`) : `${service}:"$(dirname ${word})"`;
+  const archive = `${service}-${nth + 1}.tar`;
+  return {
+    save: {
+      text: `Save ${written} of ${service}, which no volume holds. Keep ${archive} until you have seen the data again.${firstExport(variables)}`,
+      // Once the old container is gone, a repeat of this step would replace the only copy by an empty one.
+      command: `(set -C; umask 77; ${compose('cp')} ${source} - >${archive})`,
+    },
+    restore: {
+      text: `Put the data of ${service} into its new volume.`,
+      command: `${compose('cp', '-')} ${parent} <${archive}`,
+    },
+  };
+}
 
 /** The steps that apply a migration. */
-export function stepsOf(site: Site, { proposals, copied, before }: Migration): readonly ChangeStep[] {
+export function stepsOf(site: Site, migration: Migration): readonly ChangeStep[] {
+  const { proposals, copied, before } = migration;
   const prepare = before.map((each) => stepOf(site, each));
   const edit = { text: 'Only now, merge these lines into your compose file.', lines: saferFile(site, proposals) };
-  if (copied.length === 0) return [...prepare, edit, UP];
+  if (copied.length === 0) return [...prepare, edit, upStep(migration)];
   const services = [...new Set(proposals.flatMap(nodesOf).map((node) => serviceOf(site, node)))];
-  const copies = copied.map((each, nth) => ({ ...each, archive: `${each.service}-${nth + 1}.tar` }));
+  const copies = copied.map((each, nth) => copyingSteps(site, each, nth));
   return [
     ...prepare,
-    { text: `Stop ${listed(services)}, so that the files are at rest.`, command: compose('stop', ...services) },
-    ...copies.map(({ service, folder, archive }) => ({
-      text: `Save ${folder} of ${service}, which no volume holds.`,
-      command: `${compose('cp', `${service}:${folder}`, '-')} >${archive}`,
-    })),
+    {
+      text: `Stop ${listed(services)}, so that the files are at rest.`,
+      command: compose('stop', ...timeoutOf(migration), ...services),
+    },
+    ...copies.map(({ save }) => save),
     edit,
     { text: 'Create the new containers.', command: compose('up', '--no-start', '--no-deps', ...services) },
-    ...copies.map(({ service, folder, archive }) => ({
-      text: `Put the data of ${service} into its new volume.`,
-      command: `${compose('cp', '-', `${service}:${posix.dirname(folder)}`)} <${archive}`,
-    })),
-    UP,
+    ...copies.map(({ restore }) => restore),
+    upStep(migration),
   ];
 }
 
 /** The steps that take a migration back. */
-export function undoingStepsOf(site: Site, { volumes, beforeUndoing }: Migration): readonly ChangeStep[] {
+export function undoingStepsOf(site: Site, migration: Migration): readonly ChangeStep[] {
+  const { volumes, beforeUndoing } = migration;
   const edit =
     volumes.length === 0
       ? { text: 'Restore the old lines of your compose file.', lines: '' }
@@ -94,5 +131,5 @@ export function undoingStepsOf(site: Site, { volumes, beforeUndoing }: Migration
           text: 'Of the new lines, keep only these, since the volumes hold the data.',
           lines: saferFile(site, volumes),
         };
-  return [...beforeUndoing.map((each) => stepOf(site, each)), edit, UP];
+  return [...beforeUndoing.map((each) => stepOf(site, each)), edit, upStep(migration)];
 }

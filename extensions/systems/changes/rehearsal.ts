@@ -1,7 +1,7 @@
 /** Makes the procedures that apply a migration to a copy of the cluster that has data, and that take it back again. */
 
 import { shellWord } from '../../../reports/shellWord.ts';
-import type { NodeCommand } from '../clients/settings/tuning.ts';
+import { type NodeCommand, PORT_VARIABLE } from '../clients/settings/tuning.ts';
 import { applied, unionOf } from '../compose/file/applied.ts';
 import type { Cluster } from '../compose/file/cluster.ts';
 import { changeSteps, type RunbookStep, type Runbooks } from '../compose/file/runbooks.ts';
@@ -26,8 +26,9 @@ function withoutKnownFlaws(cluster: Cluster, proposals: readonly Proposal[]): Cl
   return { ...cluster, block: hasStaleReads ? { ...block, staleReads: true } : block };
 }
 
-function commandStep(cluster: Cluster, { node, purpose, script, login }: NodeCommand): RunbookStep {
+function commandStep(cluster: Cluster, { node, purpose, script, login, port }: NodeCommand): RunbookStep {
   const exports = Object.entries(login).map(([name, part]) => `export ${name}=${shellWord(cluster.login[part] ?? '')}`);
+  if (port !== undefined) exports.push(`export ${PORT_VARIABLE}=${port}`);
   return { step: { text: `on ${node}, ${purpose}` }, action: { service: node, run: [...exports, script].join('\n') } };
 }
 

@@ -1,6 +1,7 @@
 /** Gathers what a proposal needs to know of a compose file: how its servers are started, and the settings that they run with. */
 
 import type { Deployment } from '../clients/settings/tuning.ts';
+import { type Source, sourcesIn } from '../compose/file/asWritten.ts';
 import { hasFailover, isSharded } from '../compose/file/block.ts';
 import type { Cluster } from '../compose/file/cluster.ts';
 import { passwordsOfCommand } from '../compose/file/secrets.ts';
@@ -18,6 +19,8 @@ export interface Site {
   readonly deployment: Deployment;
   /** By node. Undefined where Compose cannot tell how the files write a command. */
   readonly starts: ReadonlyMap<string, Start | undefined>;
+  /** The values that the files take from variables. */
+  readonly sources: readonly Source[];
 }
 
 function deploymentOf({ blueprint: { cluster }, settings, leader, quorum = 1 }: FirstCopy): Deployment {
@@ -52,5 +55,6 @@ export async function siteOf(copy: FirstCopy): Promise<Site> {
     const written = writtenOf(node);
     return [node, written && { written, entrypoint, command, passwords }] as const;
   });
-  return { cluster, blueprint, deployment: deploymentOf(copy), starts: new Map(await Promise.all(starts)) };
+  const sources = sourcesIn(cluster.files);
+  return { cluster, blueprint, deployment: deploymentOf(copy), starts: new Map(await Promise.all(starts)), sources };
 }

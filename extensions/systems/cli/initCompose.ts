@@ -8,7 +8,7 @@ import { join, relative, sep } from 'node:path';
 import { parse } from 'yaml';
 import { UsageError } from '../../../cli/errors.ts';
 import { DataError } from '../../../fixtures/errors.ts';
-import { asWritten } from '../compose/file/asWritten.ts';
+import { type AsWritten, asWritten } from '../compose/file/asWritten.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
 import { type ComposeFiles, expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
@@ -45,9 +45,13 @@ async function obstaclesIn(files: ComposeFiles): Promise<readonly string[]> {
   }
 }
 
-/** The files as Compose will merge them with a proposed block, in which it halves each doubled dollar sign. */
-function withBlock(files: ComposeFiles, block: string): ComposeFiles {
-  const proposed: unknown = parse(block.replaceAll('$$', '$'))['x-tabletproof'];
+/** The files as Compose will merge them with a proposed block, in which it fills in variables and halves doubled dollar signs. */
+function withBlock(files: ComposeFiles, block: string, { sources = [] }: AsWritten): ComposeFiles {
+  const resolved = (_: unknown, value: unknown): unknown => {
+    if (typeof value !== 'string') return value;
+    return sources.find(({ written }) => written === value)?.value ?? value.replaceAll('$$', '$');
+  };
+  const proposed: unknown = parse(block, resolved)['x-tabletproof'];
   const { project, allProfiles = project } = files;
   const backup: unknown = Object(Object(proposed).backup).service;
   const named = Object.entries(allProfiles.services).filter(([name]) => name === backup);
@@ -74,7 +78,8 @@ export async function composeStart(given: string | undefined, folder: string): P
       advice: [`${target} has its block already`, ...(await obstaclesIn(merged)), command(own)],
     };
 
-  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, await asWritten(merged));
+  const written = await asWritten(merged);
+  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, written);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
   const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
   const advice =
@@ -82,7 +87,7 @@ export async function composeStart(given: string | undefined, folder: string): P
       ? [
           `this block is a guess, so read it and correct ${all.at(-1)}`,
           `it needs Docker, and: npm install --save-dev ${packages}`,
-          ...(await obstaclesIn(withBlock(merged, block))),
+          ...(await obstaclesIn(withBlock(merged, block, written))),
           command(all),
         ]
       : [

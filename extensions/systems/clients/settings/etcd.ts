@@ -9,6 +9,10 @@ const variableOf = (option: string): string => `ETCD_${option.toUpperCase().repl
 /** etcd refuses a setting that is given both as an option and as a variable, so each stays where it is. */
 function remedyFor({ nodes }: Deployment, against: Weakness, wanted: Settings): Remedy {
   const pairs = Object.entries(wanted);
+  const title = pairs.map((pair) => pair.join('=')).join(', ');
+  // With such a file, etcd ignores all options and variables.
+  if (nodes.some(({ view }) => view.mentions(/^--?config-file(=|$)/) || view.variables.ETCD_CONFIG_FILE))
+    return { title, against: [against], place: 'in the configuration file of each member' };
   const byNode = (areOptions: boolean) =>
     new Map(
       nodes.flatMap(({ view }) => {
@@ -17,7 +21,6 @@ function remedyFor({ nodes }: Deployment, against: Weakness, wanted: Settings): 
         return own.length === 0 ? [] : [[view.name, Object.fromEntries(named)] as const];
       }),
     );
-  const title = pairs.map((pair) => pair.join('=')).join(', ');
   return { title, against: [against], options: byNode(true), variables: byNode(false) };
 }
 

@@ -3,6 +3,7 @@
 import {
   type Deployment,
   type NodeCommand,
+  PORT_VARIABLE,
   type Remedy,
   type RunningNode,
   remedyByOptions,
@@ -14,13 +15,14 @@ const NAMES = [
   'appendonly',
   'appendfsync',
   'no-appendfsync-on-rewrite',
-  'cluster-enabled',
   'save',
   'cluster-enabled',
   'cluster-node-timeout',
 ];
 const BEFORE_THE_LOG =
   'On a server that has data, first send CONFIG SET appendonly yes and let the rewrite end, or it starts empty.';
+const AT_A_RESTART =
+  'Without the append-only file, a restart keeps only what the server saves while it stops, so it needs a rule for saving and a long --timeout.';
 const QUICK_TIMEOUT_MS = 2000;
 
 /** @param configOf sends `CONFIG GET` for one name, whose answer ends with the value. */
@@ -32,11 +34,11 @@ export async function redisSettings(configOf: (name: string) => Promise<unknown>
 /** The four lines of `INFO` which together say that the append-only file is complete. */
 const LOG_IS_COMPLETE = '^aof_(enabled:1|rewrite_(in_progress|scheduled):0|last_bgrewrite_status:ok)';
 
-function commandOn({ view, port = 6379 }: RunningNode, parts: Deployment['login']) {
+function commandOn({ view, port }: RunningNode, parts: Deployment['login']) {
   const maker = ['valkey', 'keydb'].find((name) => view.mentions(new RegExp(name))) ?? 'redis';
   const cli = [
     `${maker}-cli`,
-    ...(port === 6379 ? [] : [`-p ${port}`]),
+    ...(port === undefined ? [] : [`-p $${PORT_VARIABLE}`]),
     ...(parts.includes('user') ? ['--user "$REDIS_USER"'] : []),
   ].join(' ');
   const login = Object.fromEntries(parts.map((part) => [part === 'user' ? 'REDIS_USER' : 'REDISCLI_AUTH', part]));
@@ -45,6 +47,7 @@ function commandOn({ view, port = 6379 }: RunningNode, parts: Deployment['login'
     purpose,
     script: scriptOf(cli),
     login,
+    ...(port !== undefined && { port }),
   });
 }
 
@@ -66,7 +69,14 @@ function turningLogOn({ writers, login }: Deployment): Partial<Remedy> {
     .map((node) =>
       commandOn(node, login)('ask for a snapshot on shutdown', (cli) => `${cli} config set save "3600 1" | grep OK`),
     );
-  return lacking.length === 0 ? {} : { before, beforeUndoing, caution: BEFORE_THE_LOG };
+  return lacking.length === 0 ? {} : { before, beforeUndoing, savesOnStop: true, caution: BEFORE_THE_LOG };
+}
+
+/** What a restart means for servers that lack the append-only file. */
+function restarting({ writers }: Deployment): Partial<Remedy> {
+  return writers.every(({ settings }) => settings.appendonly === 'yes')
+    ? {}
+    : { savesOnStop: true, caution: AT_A_RESTART };
 }
 
 function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
@@ -83,9 +93,10 @@ function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
       String(QUICK_TIMEOUT_MS),
   });
   const sync = remedyByOptions(['unsynced writes'], writers, syncing, ' ');
+  const timeout = remedyByOptions(['slow failover'], writers, quicker, ' ');
   return [
     sync && { ...sync, ...turningLogOn(deployment) },
-    remedyByOptions(['slow failover'], writers, quicker, ' '),
+    timeout && { ...timeout, ...restarting(deployment) },
     'sentinels' in block && {
       title: 'a lower down-after-milliseconds',
       against: ['slow failover'],

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../../compose/file/project.ts';
 import { viewOf } from '../../compose/file/view.ts';
+import { etcdTuning } from './etcd.ts';
 import { mysqlTuning } from './mysql.ts';
 import { postgresTuning } from './postgres.ts';
+import { redisTuning } from './redis.ts';
 import { s3Tuning } from './s3.ts';
 import type { Settings, Tuning } from './tuning.ts';
 
@@ -44,4 +46,18 @@ test('no option makes the first start of MySQL wait for a replica, or needs a pl
     b: { loose_rpl_semi_sync_replica_enabled: 'ON' },
   });
   expect(remediesOf(mysqlTuning, {}, { ...settings, init_file: '/own.sql' })[0]?.options).toBeUndefined();
+});
+
+test.each([
+  ['no', true],
+  ['yes', false],
+])('with appendonly %s, a Redis gets time to save its data before a restart: %s', (appendonly, getsTime) => {
+  const settings = { appendonly, 'cluster-enabled': 'yes', 'cluster-node-timeout': '15000' };
+  const remedies = remediesOf(redisTuning, {}, settings);
+  expect(remedies.map(({ savesOnStop }) => savesOnStop === true)).toEqual([getsTime, getsTime]);
+});
+
+test('an etcd with a configuration file gets no variable, which it would ignore', () => {
+  const [remedy] = remediesOf(etcdTuning, { command: ['etcd', '--config-file', '/etcd.yaml'] });
+  expect(remedy).toEqual({ title: expect.any(String), against: ['slow failover'], place: expect.any(String) });
 });

@@ -49,7 +49,12 @@ export interface NodeCommand {
   readonly script: string;
   /** The variables from which the script takes the login. */
   readonly login: Readonly<Record<string, LoginPart>>;
+  /** That of the server, if the script needs it. */
+  readonly port?: number;
 }
+
+/** The variable from which such a script takes the port, since the user's file may take it from a variable too. */
+export const PORT_VARIABLE = 'SERVER_PORT';
 
 /** One change of settings. */
 export interface Remedy {
@@ -71,6 +76,8 @@ export interface Remedy {
   /** What servers that have data must be told before they restart with the change, and before it is taken back. */
   readonly before?: readonly NodeCommand[];
   readonly beforeUndoing?: readonly NodeCommand[];
+  /** Whether a server keeps its data over the restart only if it has the time to save all of it. */
+  readonly savesOnStop?: boolean;
   /** A sentence that stands in for `before` where the change is untried. */
   readonly caution?: string;
   /** A sentence that whoever makes the change must know. */

@@ -45,7 +45,7 @@ export class BackupCommands {
   #diverting: Promise<void> | undefined;
 
   constructor(
-    private readonly stack: Stack,
+    private readonly stack: Pick<Stack, 'launch' | 'containerOf'>,
     private readonly layout: Layout,
   ) {}
 

@@ -40,6 +40,6 @@ const DIVERT = `path=$(command -v date)
  * Many scripts set a PATH of their own, or call /bin/date, so the container's own `date` is made to lead to the kit's
  * during a run. That fails in a container that is read-only, where the PATH alone must do.
  */
-export async function divertDate(stack: Stack, service: string): Promise<void> {
+export async function divertDate(stack: Pick<Stack, 'containerOf'>, service: string): Promise<void> {
   await execute(await stack.containerOf(service), { command: ['sh', '-ec', DIVERT, 'sh', MOVED], user: '0' });
 }

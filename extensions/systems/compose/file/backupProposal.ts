@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { lex } from '../../../../adapters/stdio/words.ts';
 import { secretsOfUrls } from '../../../../reports/redactor.ts';
 import type { Guesses } from '../../clients/recognition.ts';
-import type { AsWritten } from './asWritten.ts';
+import { type AsWritten, writtenForm } from './asWritten.ts';
 import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
@@ -22,6 +22,9 @@ const ARCHIVES = /\btar\s+(-?\w*c|--create)/;
 const SCHEDULES = /\b(while\s+(true|sleep)|while(?=\s+(:|\[ 1 \]))|crond|cron -f|crontab|supercronic|go-cron)\b/;
 /** A script with a loop of its own may test a variable that lets it end after one backup. */
 const ONCE = /\$\{?(\w*ONCE)\b[^\n=]*==? *"?(\w+)/;
+
+const USER = /USER(NAME)?\b/i;
+const DATABASE = /(DB|DATABASE|DB_NAME)\b/i;
 
 /** How the published images make one backup, and the ending of its name. */
 const publishedImages: readonly (readonly [image: RegExp, run: string, ending: string])[] = [
@@ -104,10 +107,19 @@ function inlineScriptOf(words: readonly string[]): string {
 const marked = (written: string): string => written.replace(/\$\$?/g, (signs) => (signs === '$' ? FOR_COMPOSE : '$'));
 
 /** A guessed command names its user and its database after an option, or as its last word. */
-function withWrittenNames(command: string, written: AsWritten | undefined): string {
-  return command.replace(/(?<= -[Uud] )\S+|(?<= -u \S+ )\S+$/g, (name) => {
-    const variable = written?.names?.get(name);
-    return variable === undefined ? name : `'${marked(variable)}'`;
+function withWrittenNames(
+  command: string,
+  { job, node }: Pick<BackupSite, 'job' | 'node'>,
+  written?: AsWritten,
+): string {
+  return command.replace(/(?<= -[Uud] )\S+|(?<= -u \S+ )\S+$/g, (name, position: number) => {
+    const meaning = / -[Uu] $/.test(command.slice(0, position)) ? USER : DATABASE;
+    const form = writtenForm(written?.sources, name, meaning, [job.name, node.name]);
+    if (form !== undefined) return `'${marked(form)}'`;
+    const { variable } =
+      written?.sources?.find((each) => each.service === job.name && each.value === name && meaning.test(each.names)) ??
+      {};
+    return variable === undefined ? name : `"$${variable}"`;
   });
 }
 
@@ -174,14 +186,15 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
   const [, published, ending] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
   const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written?.launchOf(job.name));
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
-  const keepDays = keepDaysOf(job, script);
+  const days = keepDaysOf(job, script);
+  const keepDays = days && (writtenForm(written?.sources, String(days), /DAYS|mtime/i, [job.name]) ?? days);
   const guess = (command: string, meaning: string) =>
     [forCompose(command), command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
   return {
     service: [job.name, 'the commands run in its image, and its own schedule does not'],
     run: guess(run, run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup'),
     list: guess(list, 'prints the id of each backup'),
-    restore: guess(withWrittenNames(restore, written), 'restores the backup $$SNAPSHOT after the disk was lost'),
+    restore: guess(withWrittenNames(restore, site, written), 'restores the backup $$SNAPSHOT after the disk was lost'),
     keep: [1, 'so many of the newest backups must always restore'],
     ...(keepDays !== undefined && { keepDays: [keepDays, 'older backups expire'] }),
   };
@@ -242,7 +255,7 @@ export function backupProposalFor(
   const isOther = database !== undefined && sources !== undefined && database !== node.setting(sources)?.value;
   return {
     guesses: guessesFor({ project, job, node, protocol }, written),
-    ...(isOther && { database: written?.names?.get(database) ?? database }),
+    ...(isOther && { database: writtenForm(written?.sources, database, DATABASE, [job.name]) ?? database }),
     services: [job.name, ...bucketServicesOf(project, job)],
     remarks,
   };

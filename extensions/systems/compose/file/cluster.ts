@@ -8,7 +8,7 @@ import type { Flaw } from '../../../../model/util/flaw.ts';
 import type { Protocol } from '../../clients/protocol.ts';
 import { protocolNamed } from '../../clients/protocols.ts';
 import type { Sources } from '../../clients/recognition.ts';
-import { namesAsWritten } from './asWritten.ts';
+import { valuesAsWritten } from './asWritten.ts';
 import { type Block, type Command, checkBlock, containersOf, locatorsIn, passwordsOf, serviceIn } from './block.ts';
 import { type Login, loginFor } from './conventions.ts';
 import { mapValues, type Project, replicasOf, type Service, without } from './project.ts';
@@ -49,7 +49,7 @@ export interface Cluster {
 
 function withoutBlock(files: ComposeFiles): DataError {
   const { paths, project, allProfiles } = files;
-  const { block, doubt } = proposalFor(project, allProfiles, namesAsWritten(files));
+  const { block, doubt } = proposalFor(project, allProfiles, valuesAsWritten(files));
   const advice =
     doubt !== undefined
       ? `${doubt} Add this, with your own commands:\n\n${block}`

@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import type { Protocol } from '../../clients/protocol.ts';
 import type { Guesses } from '../../clients/recognition.ts';
-import type { AsWritten } from './asWritten.ts';
+import { type AsWritten, DATA_FOLDER, writtenForm } from './asWritten.ts';
 import { backupProposalFor } from './backupProposal.ts';
 import { containersOf } from './block.ts';
 import { holdsData, loginFor } from './conventions.ts';
@@ -76,15 +76,15 @@ function sidesGuess(nodes: readonly string[], voters: readonly string[]): Guesse
   return { sides: [sides, 'a partition cuts each voter off with this node; say where yours run'] };
 }
 
-function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly View[]): Guesses {
+function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly View[], written?: AsWritten): Guesses {
   const isMounted = (node: View) =>
     node.service.volumes?.some(({ type, target }) => type === 'volume' || holdsData(node, target));
   const folders = nodes.flatMap((node) => {
     const ofBitnami = /bitnami/.test(node.image) ? `/bitnami/${imageName(node.image).replace(/-.*/, '')}` : undefined;
     const folder = node.setting(recognition.dataFrom)?.value ?? recognition.presetData?.(node) ?? ofBitnami;
-    return isMounted(node) || !folder?.startsWith('/')
-      ? []
-      : containersOf(project, node.name).map((name) => [name, folder] as const);
+    if (isMounted(node) || !folder?.startsWith('/')) return [];
+    const form = writtenForm(written?.sources, folder, DATA_FOLDER, [node.name]) ?? folder;
+    return containersOf(project, node.name).map((name) => [name, form] as const);
   });
   if (folders.length === 0) return {};
   const isCommon = folders.length >= nodes.length && new Set(folders.map(([, folder]) => folder)).size === 1;
@@ -176,7 +176,7 @@ function entryFor(protocol: Protocol, { store: { nodes }, others }: Choice): str
 }
 
 /** The keys for a store that has a client, and remarks on what may be missing. */
-function guessesFor(project: Project, protocol: Protocol, choice: Choice) {
+function guessesFor(project: Project, protocol: Protocol, choice: Choice, written?: AsWritten) {
   const {
     store: { nodes },
     others,
@@ -200,7 +200,7 @@ function guessesFor(project: Project, protocol: Protocol, choice: Choice) {
     ...(containers.length > 1 && quorumGuess(protocol, nodes, containers.length, own)),
     ...(proxy !== undefined && { entry: [proxy, 'it looks like the proxy that the application uses'] }),
     ...sidesGuess(containers, containersOfAll(project, voters)),
-    ...dataGuess(project, protocol, nodes),
+    ...dataGuess(project, protocol, nodes, written),
     // The client's guesses come early, and also have the last word.
     ...own,
   };
@@ -251,7 +251,7 @@ export function proposalFor(project: Project, allProfiles = project, written?: A
   const { protocol, nodes } = store;
   const others = all.filter((view) => !nodes.includes(view));
   const choice = { store, stores, others };
-  const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice) : withoutClient(nodes);
+  const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice, written) : withoutClient(nodes);
   const backup = backupProposalFor(allProfiles, store, written);
   const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
   const voters = others.filter((each) => protocol?.recognition.isVoter?.(each));
@@ -268,6 +268,6 @@ export function proposalFor(project: Project, allProfiles = project, written?: A
   return {
     protocol,
     block,
-    switchover: switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) }),
+    switchover: switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) }, written),
   };
 }

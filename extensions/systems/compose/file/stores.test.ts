@@ -143,8 +143,8 @@ test('an inline loop keeps the variables of Compose, and one that spells out a s
     const backup = { image: 'postgres', volumes: [volume('b', '/backups')], ...using('db') };
     const resolved = { ...backup, command: ['sh', '-c', 'pg_dump postgres://shop:resolved@db >/backups/a.sql'] };
     const project = projectOf({ db, backup: resolved });
-    return proposalFor(project, project, { launchOf: () => ({ command }), names: new Map([['shop', '$DB_USER']]) })
-      .block;
+    const sources = [{ value: 'shop', service: 'db', names: 'POSTGRES_USER', written: '$DB_USER' }];
+    return proposalFor(project, project, { launchOf: () => ({ command }), sources }).block;
   };
   const run = 'pg_dump postgres://shop:$DB_PW@db >/backups/$$RANDOM.sql && curl $PING;';
   const block = parse(proposed(`sh -c 'while true; do ${run} sleep $PAUSE; done'`));

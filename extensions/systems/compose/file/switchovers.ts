@@ -2,8 +2,9 @@
 
 import { stringify } from 'yaml';
 import type { Recognised, Switchover } from '../../clients/protocol.ts';
+import { type AsWritten, writtenForm } from './asWritten.ts';
 import { containersOf } from './block.ts';
-import type { Project } from './project.ts';
+import { mapValues, type Project } from './project.ts';
 
 /** The name of the proposed procedure. */
 export const SWITCH_OVER = 'switch-over';
@@ -21,15 +22,27 @@ function operatorFor({ services }: Project, { steps, withoutShell }: Switchover)
   };
 }
 
+/** The commands repeat ports, the name of a group, and the path of a file of settings. */
+const REPEATED = /port|master|monitor|patroni|conf/i;
+
+/** @param services the one in which the command runs, and then the others that it may name. */
+function withVariables(command: string, services: readonly string[], written?: AsWritten): string {
+  return command.replace(/(?<![\w$./-])[\w./-]+/g, (word, position: number) => {
+    const hosts = services.filter((name) => command.slice(0, position).endsWith(`${name}:`));
+    if (services.includes(word)) return word;
+    return writtenForm(written?.sources, word, REPEATED, hosts.length > 0 ? hosts : services.slice(0, 1)) ?? word;
+  });
+}
+
 /** A compose file with the procedure; undefined if the system has no command for a switchover. */
-export function switchoverFor(project: Project, cluster: Recognised): string | undefined {
+export function switchoverFor(project: Project, cluster: Recognised, written?: AsWritten): string | undefined {
   const { protocol, nodes } = cluster;
   const containers = nodes.flatMap(({ name }) => containersOf(project, name));
   const switchover = containers.length > 1 ? protocol.switchover?.(cluster) : undefined;
   if (switchover === undefined) return undefined;
   const operator = operatorFor(project, switchover);
   const steps = switchover.steps.map((step) => ({
-    ...step,
+    ...mapValues(step, (text) => withVariables(text, [step.service, ...nodes.map(({ name }) => name)], written)),
     service: operator ? OPERATOR : containersOf(project, step.service)[0],
   }));
   const file = {

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import { readTextFile } from '../../../../fixtures/fileForm.ts';
 import { checkOf } from '../../../../fixtures/schemas.ts';
-import { jsonIn } from '../../../../model/util/json.ts';
+import { isObject, jsonIn } from '../../../../model/util/json.ts';
 import { either, mapOf, open, optional, orNull, texts, words } from '../../../../model/util/schema.ts';
 import { runCompose } from '../../../host/containers/compose.ts';
 import { containersOf } from './block.ts';
@@ -46,18 +46,31 @@ export async function writtenLaunches({
   };
 }
 
+type Unresolved = Readonly<Record<string, unknown>>;
+
+/** Each variable of each service is looked up in these. */
+const parsed = new WeakMap<ComposeFiles, readonly Unresolved[]>();
+
+/** The files as they are written, each on its own. */
+export function unresolvedFiles(files: ComposeFiles): readonly Unresolved[] {
+  const read = (path: string): unknown =>
+    parse(readTextFile(path), { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+  const all = parsed.get(files) ?? files.paths.map(read).filter(isObject);
+  parsed.set(files, all);
+  return all;
+}
+
 /**
  * A variable of a service as the last file writes it. Undefined if its value comes from elsewhere, such as an `env_file`
  * or the environment. Compose would fill those in even without interpolation, so the files are read directly.
  */
-export function writtenVariable({ paths }: ComposeFiles, service: string, name: string): string | undefined {
-  const values = paths.flatMap((path): readonly unknown[] => {
-    const file: unknown = parse(readTextFile(path), { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+export function writtenVariable(files: ComposeFiles, service: string, name: string): string | undefined {
+  const values = unresolvedFiles(files).flatMap((file): readonly unknown[] => {
     const variables: unknown = Object(file).services?.[service]?.environment;
     if (!Array.isArray(variables)) return name in Object(variables) ? [Object(variables)[name]] : [];
     const own = variables.map(String).filter((each) => each.split('=')[0] === name);
     return own.map((each) => (each === name ? undefined : each.slice(name.length + 1)));
   });
   const last = values.at(-1);
-  return typeof last === 'string' ? last : undefined;
+  return last === undefined || last === null ? undefined : String(last);
 }
