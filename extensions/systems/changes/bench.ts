@@ -39,8 +39,14 @@ export class Bench {
 
   /** The fixed scenario of this name, if this system has one. */
   named(name: string | undefined): SystemScenario | undefined {
-    const cases = this.target.goals.flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : []));
+    const goals = [...this.target.goals, ...this.target.onRequest];
+    const cases = goals.flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : []));
     return cases.find((each) => each.name === name)?.scenario;
+  }
+
+  /** Whether this system makes a promise, so that a repeat would show its violation. */
+  promises(property: string): boolean {
+    return this.target.properties.some(({ id }) => id === property);
   }
 
   /** @throws TargetError if the system breaks off. */

@@ -69,6 +69,7 @@ function compared(stores: Both<() => Store>, scenario = 'all nodes crash under l
     const bench = await Bench.open(stores[side], {});
     return {
       named: (name) => bench.named(name),
+      promises: (property) => bench.promises(property),
       repeat: (each) => bench.repeat(each).then((repeat) => ({ ...repeat, rows: rowsOf(side, repeat.rows) })),
       store: () => bench.store(),
       close: () => bench.close(),
@@ -91,6 +92,21 @@ test('losing all is worse than losing one write, although both break the same pr
   const validate = validatorOf(storeComparisonSchema, 'a comparison');
   const { moreHarm: _, ...older } = worse;
   expect([worse, older].map(validate)).toEqual([{ value: worse }, { value: older }]);
+});
+
+test('a promise counts although the selected scenario is about another, unless the base does not make it', async () => {
+  const keepsAll = crashingTo((ids) => ids);
+  const invents = crashingTo((ids) => [...ids, 'w999999']);
+  const worse = await compared({ base: keepsAll, target: invents }, SHORT);
+  expect(worse).toMatchObject({ verdict: 'violates', broken: ['WQ-6'] });
+  const excused = () => ({ ...keepsAll(), notPromised: { 'WQ-6': 'it is a cache' } });
+  expect(await compared({ base: excused, target: invents }, SHORT)).toMatchObject({ verdict: 'no worse' });
+});
+
+test('a loss that the target accepts is a difference, and no violation', async () => {
+  const cache = () => ({ ...losesAll(), notPromised: { 'DU-1': 'it is a cache' } });
+  const { verdict, table } = await compared({ base: crashingTo((ids) => ids), target: cache }, 'too many nodes crash');
+  expect([verdict, table[1][0]?.at(-1)]).toEqual(['no worse', expect.stringContaining('worse: acknowledged writes')]);
 });
 
 test('rewording the rows of one side changes no comparison', async () => {

@@ -12,7 +12,6 @@ import type { CaseRecord } from '../../../reports/cases/record.ts';
 import { systemFixture } from '../runner/fixture.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { UNBOUNDED } from '../stores/checks/costs/cells.ts';
-import { MACHINE_LOSS } from '../stores/driver/budget.ts';
 import type { Bench, Repeat } from './bench.ts';
 import { costsMore, exceeds, worseSide } from './noise.ts';
 import { medianOf, type Speed, speedOf } from './price.ts';
@@ -60,7 +59,7 @@ export interface Differences {
 }
 
 /** What the repeats need of a bench. */
-export type Repeater = Pick<Bench, 'named' | 'repeat' | 'store' | 'close'>;
+export type Repeater = Pick<Bench, 'named' | 'promises' | 'repeat' | 'store' | 'close'>;
 
 /** How the repeats are run. */
 export interface RepeatOptions {
@@ -80,12 +79,13 @@ export function isShared({ brokenBy, failures }: OneSided): boolean {
   return failures[opposite[brokenBy]] > 0;
 }
 
-/** A loss that no budget accepts, a missed deadline, or an outage that does not end. */
+/**
+ * A loss that no budget accepts, a missed deadline, or an outage that does not end. What breaks no promise is accepted,
+ * such as the loss of a fixed leader's machine, or any loss where durability is not promised.
+ */
 function isForbidden(row: Incident | undefined, column: string, violations: Repeat['violations'] = []): boolean {
   const cost = row && costIn(row, column);
-  if (row === undefined || cost === undefined) return false;
-  // With a fixed leader, the loss of its machine breaks no promise.
-  if (row.fault === MACHINE_LOSS && violations.length === 0) return false;
+  if (cost === undefined || violations.length === 0) return false;
   if (column === WRITES_LOST) return !cost.isWithinBudget;
   return violations.some(({ mustRecur }) => mustRecur || cost.harm >= UNBOUNDED);
 }
@@ -103,7 +103,9 @@ function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
   const all = sides.flatMap((brokenBy) => {
     const other = records[opposite[brokenBy]];
     const broken = violationsOf(other).flatMap(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks]);
-    const promised = other.properties.map(({ id }) => id).filter((id) => !broken.includes(id));
+    // A selected scenario can break any promise. Only the repeats tell whether the other side makes that one.
+    const possible = [...other.properties, ...(other.notSelected ?? [])];
+    const promised = possible.map(({ id }) => id).filter((id) => !broken.includes(id));
     return violationsOf(records[brokenBy]).flatMap(({ failure: { property }, scenario }) => {
       const stored = systemFixture.check(scenario.fixture);
       if (!promised.includes(property) || !('value' in stored)) return [];
@@ -174,17 +176,18 @@ async function repeatAll(cells: readonly CellDifference[], promises: readonly On
 
 /** The two stores never run at once, since they would slow each other down, and may have the same fixed addresses. */
 export async function differencesOf(records: Both<CaseRecord>, options: RepeatOptions): Promise<Differences> {
-  const promises = oneSidedIn(records);
+  let promises = oneSidedIn(records);
   const speeds: Both<Speed[]> = { base: [], target: [] };
   let cells = seemingDifferences(records);
   const isSpeedOpen = (): boolean => Object.values(slowerIn(speeds)).some(Boolean);
 
   async function play(side: Side, measuresSpeed: boolean): Promise<void> {
-    const open = promises.filter((each) => !isShared(each) && each.failures[side] < FAILURES);
-    if (open.length + cells.length === 0 && !measuresSpeed) return;
+    const isOpen = (each: OneSided): boolean => !isShared(each) && each.failures[side] < FAILURES;
+    if (!promises.some(isOpen) && cells.length === 0 && !measuresSpeed) return;
     const bench = await options.open(side);
     try {
-      await repeatAll(cells, open, side, bench);
+      promises = promises.filter(({ property, brokenBy }) => brokenBy === side || bench.promises(property));
+      await repeatAll(cells, promises.filter(isOpen), side, bench);
       const store = measuresSpeed ? await bench.store() : undefined;
       const speed = store && (await speedOf(store));
       if (speed) speeds[side].push(speed);

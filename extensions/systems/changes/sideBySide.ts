@@ -113,7 +113,9 @@ export function storeComparison(reports: Both<CaseReport>, differences: Differen
   const broken = confirmed.flatMap(({ brokenBy, property }) => (brokenBy === 'target' ? property : []));
   const count = confirmed.length + differences.cells.length + Object.values(differences.slower).filter(Boolean).length;
   const doubt = doubtAbout(reports, differences);
-  const moreHarm = differences.cells.filter(isUnacceptable).map(({ row, column }) => ({ row, column }));
+  // The repeats check all promises, also those that `--suite` has left out.
+  const unacceptable = reports.target.verdict === 'violates' ? differences.cells.filter(isUnacceptable) : [];
+  const moreHarm = unacceptable.map(({ row, column }) => ({ row, column }));
   const verdict = broken.length + moreHarm.length > 0 ? 'violates' : doubt === undefined ? 'no worse' : 'unknown';
   const columns = columnsOf(sides.flatMap((side) => incidentsIn(reports[side].record)));
   const found = count === 0 ? 'no difference' : counted(count, 'difference');
