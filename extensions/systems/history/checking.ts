@@ -151,8 +151,11 @@ export class Checking implements CheckContext {
     if (event.type === 'step') this.step = event.step;
     if (event.type !== 'ended' && event.type !== 'closed') return undefined;
     const seen = this.#seen;
+    // A slow machine may yet be blamed for an outage, but not for what a read has shown before it.
     const isExplained = ({ isLate, property }: Violation): boolean =>
-      seen.violations.some((each) => !each.isLate && (isLate || each.property === property));
+      seen.violations.some(
+        (each) => !each.isLate && !each.isNote && (isLate || (each.property === property && !each.isOutage)),
+      );
     this.fail(...mostTelling(this.#suspected.splice(0)).filter((each) => !isExplained(each)));
     this.#seen = noObservations();
     return seen;
@@ -172,8 +175,10 @@ export class Checking implements CheckContext {
 
   fail(...violations: readonly Violation[]): void {
     for (const each of violations) {
-      const isKnown = this.violations.some(({ property, kind }) => property === each.property && kind === each.kind);
-      if (!this.#counts(each) || isKnown) continue;
+      const known = this.#seen.violations.find((other) => findingKey(other) === findingKey(each));
+      // A note decides nothing, so it must not stand for a violation of its kind.
+      if (!this.#counts(each) || (known !== undefined && (!known.isNote || each.isNote))) continue;
+      if (known !== undefined) this.#seen.violations.splice(this.#seen.violations.indexOf(known), 1);
       this.note('check', `${each.property} fails: ${each.message}`);
       this.#seen.violations.push({ step: this.step, lines: [this.line], ...each });
     }

@@ -43,6 +43,16 @@ export class Pace {
     this.#pulseMs = nowMs;
   }
 
+  /** A driver that waits with `execSync` holds the kit up on any machine, so the time of this work does not count. */
+  whileBlocked<T>(work: () => T): T {
+    this.pulse();
+    try {
+      return work();
+    } finally {
+      this.#pulseMs = performance.now();
+    }
+  }
+
   /** Notes a call, and gives the function that notes its answer. */
   call(): () => void {
     const beganMs = performance.now();

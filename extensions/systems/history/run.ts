@@ -221,7 +221,7 @@ export class Run {
     const noteAnswer = this.pace.call();
     let result: T;
     try {
-      result = await work();
+      result = await this.pace.whileBlocked(work);
     } catch (error) {
       this.record({ type: 'answer', call, error: clip(this.redact(withCauses(error)), LONGEST_ERROR) });
       throw error;

@@ -1,4 +1,5 @@
 /** A loss counts whichever scenario shows it, and is blamed on no harsher a fault than it needs. */
+import os from 'node:os';
 import { expect, test } from 'vitest';
 import { forgetting } from '../testing/singleNode.ts';
 import { check, withVerdict } from '../testing/verdicts.ts';
@@ -65,4 +66,52 @@ test('a store whose calls time out on one cluster gets no verdict, and has lost 
   expect(verdict).toBe('unknown');
   expect(properties.map(({ reason }) => reason)).toContainEqual(expect.stringContaining('may have been too slow'));
   expect(findings.map(({ failure }) => failure.property)).not.toContain('DU-1');
+});
+
+test('a read that has lacked a write counts, although later reads hang on an overloaded machine', async () => {
+  const open = () => {
+    os.loadavg = () => [1000];
+    const store = slowed(forgetting(() => true));
+    let hasRestarted = false;
+    let hasShownLoss = false;
+    const start = (node: string) => {
+      hasRestarted = true;
+      return store.start(node);
+    };
+    const read = async () => {
+      if (hasShownLoss) await new Promise(() => {});
+      const ids = await store.read();
+      hasShownLoss = hasRestarted;
+      return ids;
+    };
+    return {
+      nodes: store.nodes,
+      settleMs: 1000,
+      write: store.write,
+      stop: store.stop,
+      close: store.close,
+      start,
+      read,
+    };
+  };
+  const result = await check(open, { scenarios: ['all nodes crash under load'], shrinkExecutions: 0, bail: true });
+  expect([result.verdict, withVerdict('fail', result)]).toEqual(['violates', ['DU-1']]);
+});
+
+test('a driver whose calls block the process does not pass for a slow machine', async () => {
+  let blockedMs = 0;
+  let clock: (() => number) | undefined;
+  const open = () => {
+    clock ??= performance.now;
+    const unblockedMs = clock;
+    performance.now = () => unblockedMs() + blockedMs;
+    const store = forgetting(() => false);
+    const write = (id: string) => {
+      blockedMs += 400;
+      return store.write(id);
+    };
+    return { ...store, fixedLeader: 'a', write, start: async () => {} };
+  };
+  const result = await check(open, { scenarios: ['all nodes crash three times'], shrinkExecutions: 0 });
+  expect([result.verdict, withVerdict('fail', result)]).toEqual(['violates', ['WQ-12']]);
 });

@@ -26,6 +26,15 @@ test('a violation of a property that no check declares is an error, and one that
   expect(checking.violations).toEqual([]);
 });
 
+test.each(['does not start', 'takes no write'])('a note that the store %s hides no confirmed violation', (kind) => {
+  const checking = checkingAfter();
+  const violation = { property: 'DU-1', kind: 'does not start', message: 'after a write' };
+  checking.suspect({ ...violation, isConfirmed: true });
+  checking.fail({ ...violation, kind, message: 'before any write', isNote: true });
+  const violations = checking.take({ atMs: 0, type: 'ended' })?.violations ?? [];
+  expect(violations.filter(({ isNote }) => !isNote)).toMatchObject([violation]);
+});
+
 test('a fault does not end another one that has the same effect on the same node', () => {
   const on = { nodes: ['b'], effect: 'unreliable' } as const;
   const outages = checkingAfter(
