@@ -12,6 +12,7 @@ import {
   emptyResult,
   findingKey,
   goalResult,
+  type Incident,
   mergeResults,
   missedGoal,
   NOT_BROUGHT_ABOUT,
@@ -20,8 +21,10 @@ import {
 } from '../../../engine/search/index.ts';
 import { lineError } from '../../../fixtures/lines.ts';
 import type { HistoryPlaces } from '../../../reports/cases/histories.ts';
+import { costIn, WRITES_LOST } from '../../../reports/cases/incidents.ts';
 import type { Opened } from '../history/events.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
+import { MACHINE_LOSS } from '../stores/driver/budget.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import { promisesIn } from './header.ts';
 import { ATTEMPTS, checkedRun, cutAt, joinedScope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
@@ -40,6 +43,12 @@ interface Confirmation {
 /** What all histories of one run have in common. */
 const runOf = ({ checked, selection, methods, driver }: Opened): string =>
   JSON.stringify([checked, { ...selection, seed: 0 }, methods, driver.serverVersion]);
+
+/** Whether a row has lost writes that no budget accepts. A fixed leader's machine may be lost without one. */
+function hasUnacceptedLoss(row: Incident): boolean {
+  const cost = costIn(row, WRITES_LOST);
+  return row.fault !== MACHINE_LOSS && Boolean(cost?.writes?.atLeast) && !cost?.isWithinBudget;
+}
 
 /** Adds up the histories of one run. */
 class Recheck {
@@ -82,6 +91,10 @@ class Recheck {
       this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures });
     if (checked.failures.length === 0 && /^\S+ failed before/.test(run.obstacle ?? ''))
       this.interrupt(`${run.account?.summary.file} says that ${run.obstacle}, but its events do not show that`);
+    // An older run with `--scenario` has not waited for lost writes to return, so its loss can be neither passed nor blamed.
+    const isUnjudged = this.plan.watched.includes('DU-1') && !this.header.checked.includes('DU-1');
+    if (isUnjudged && run.account?.summary.totals.incidents?.some(hasUnacceptedLoss))
+      this.interrupt(`${run.account.summary.file} shows lost writes, but its run has not checked DU-1; run it again`);
   }
 
   interrupt(message: string | undefined): void {

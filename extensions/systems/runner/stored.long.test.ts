@@ -49,6 +49,17 @@ function flawedOnce(...flaws: Flaw[]): OpenSystem {
   return () => memoryCluster(...flaws.splice(0));
 }
 
+test('lost writes in an older run of selected scenarios, which has not checked DU-1, leave no verdict', async () => {
+  async function verdictOn(open: OpenSystem) {
+    const { out } = await reported(open, { scenarios: ['too many nodes crash'], runs: 0, shrinkExecutions: 0 });
+    const [header = '', ...events] = textIn(out, 'histories/1.jsonl').split('\n');
+    const older = events.map((line) => line.replace(/,"obstacle":"[^"]*"/, ''));
+    return checkHistory(fileOf([header.replace('"DU-1",', ''), ...older].join('\n')));
+  }
+  expect((await verdictOn(lossy)).interrupted?.message).toContain('shows lost writes');
+  expect((await verdictOn(sound)).verdict).toBe('conforms');
+});
+
 test.each<[string, OpenSystem, SystemOptions, string]>([
   ['a replicated store', () => memoryCluster(), { jobs: 2 }, 'conforms'],
   ['a sharded store', () => new MemoryShards(), {}, 'conforms'],
