@@ -79,12 +79,16 @@ export function gapLines(report: CaseReport): readonly string[] {
   const { bailed } = record.result;
   const open = verdict === 'violates' ? properties.filter(isOpen).map(({ id }) => id) : [];
   const notTried = bailed ? ['all that comes after the first violation (see --bail)'] : gapsIn(record, record.result);
+  const skipped = record.result.goals.filter(({ isImpossible }) => isImpossible);
+  const skips = skipped.map(({ name, situation, obstacle }) => `"${name ?? situation}" (${obstacle})`);
+  const unseen = unproven.filter(({ bug }) => !skipped.some(({ name }) => name === bug));
   const paragraphs = {
     'timed once': hasStallTimedOnce(record)
       ? 'stalls of seconds, which another run can exceed if the store draws its timeouts or renews a lease'
       : '',
     'no verdict on': open.join(', '),
-    'not seen': verdict === 'conforms' ? unproven.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
+    'not seen': verdict === 'conforms' ? unseen.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
+    skipped: byReason([...new Set(skips)]).join('; '),
     'not tried': byReason(notTried).join('; '),
   };
   return Object.entries(paragraphs).flatMap(([label, text]) =>

@@ -173,6 +173,7 @@ export const caseRecordSchema = open<CaseRecord>({
         isOptional: optional(flag),
         isPending: optional(exactly(true)),
         isNotInjected: optional(exactly(true)),
+        isImpossible: optional(exactly(true)),
         evidence: optional(evidenceSchema),
       }),
     ),

@@ -39,6 +39,8 @@ export interface CaseGoalResult extends Omit<Goal<never>, 'cases' | 'family' | '
   readonly isPending?: true;
   /** Its fault did not strike. That leaves its properties without a verdict, even if the goal is optional. */
   readonly isNotInjected?: true;
+  /** Only its case has shown that the target does not allow its fault, which was skipped. */
+  readonly isImpossible?: true;
 }
 
 /** A goal without its cases, as results keep it. */
@@ -75,7 +77,7 @@ export function missedGoal(
     ...goalResult(goal),
     obstacle: checked.obstacle ?? before?.obstacle ?? NOT_BROUGHT_ABOUT,
     ...(checked.isNotInjected && { isNotInjected: true }),
-    ...(checked.isImpossible && { isOptional: true }),
+    ...(checked.isImpossible && { isOptional: true, isImpossible: true }),
   };
 }
 

@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { gapsIn } from '../../../reports/cases/figures.ts';
+import { gapLines } from '../../../reports/cases/firstScreen.ts';
+import { caseRecord } from '../../../reports/cases/record.ts';
+import { caseReport } from '../../../reports/cases/report.ts';
 import { searchSystem } from '../runner/checkSystem.ts';
+import { reporting } from '../runner/reporting.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { memoryBackups, type Trait } from '../testing/memoryBackups.ts';
 import { check, complaints } from '../testing/verdicts.ts';
@@ -36,13 +40,19 @@ test('the first screen names a fault that was skipped', async () => {
   expect(gapsIn(target, result)).toContain('the fault "power" of the backup (no loop devices)');
 });
 
-test('the power loss of a job whose backups turn out to go to a bucket is named, and holds up no verdict', async () => {
+test.each([
+  ['conforms', service],
+  ['violates', () => service('expires too early')],
+])('the skipped power loss of a job that writes to a bucket is named if the job %s', async (verdict, job) => {
   const open = (): Backups => ({
-    ...service(),
+    ...job(),
     faults: ['power'],
     crashDisk: async () => ({ states: 0, hasNoDisk: true, text: 'the backups go to a bucket' }),
   });
-  const { verdict, unproven } = await check(open, { scenarios: ['stays for keepDays', 'the power fails'] });
-  const named = { bug: 'the power fails after a backup', obstacle: 'the backups go to a bucket' };
-  expect({ verdict, unproven }).toMatchObject({ verdict: 'conforms', unproven: [named] });
+  const scenarios = ['stays for keepDays', 'the power fails'];
+  const { target, result, seed } = await inFakeTime(() => searchSystem(open, { ...options, scenarios }));
+  const record = caseRecord(reporting, target, result, { target: 'system:job', seed });
+  const report = caseReport(reporting, record, { out: '', complete: true });
+  expect(report.verdict).toBe(verdict);
+  expect(gapLines(report)).toContain('Skipped: "the power fails after a backup" (the backups go to a bucket).');
 });
