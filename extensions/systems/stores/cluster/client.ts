@@ -12,6 +12,12 @@ import type { Copy, Dataset } from '../state/dataset.ts';
 import type { NextWrite, Wish } from '../workloads/workload.ts';
 import { ValueReader } from './valueReader.ts';
 
+/** The items of a read, in their order and as a set. */
+interface Listing {
+  readonly items: readonly string[];
+  readonly set: Set<string>;
+}
+
 const keptAnswer = (value: Answer) => ({ value });
 
 /** The client of one open store. */
@@ -22,7 +28,7 @@ export class Client {
   beforeAcknowledgement: ((called: number) => Promise<void> | undefined) | undefined;
   readonly #writes = new Map<Dataset, (wish?: Wish) => NextWrite>();
   readonly #nodeValues = new Map<string, ValueReader>();
-  readonly #lastRead = new Map<Copy, ReadonlySet<string>>();
+  readonly #lastRead = new Map<Copy, Listing>();
 
   constructor(
     private readonly store: Store,
@@ -60,7 +66,7 @@ export class Client {
   /** Reads a copy anew, by default the application's ids. Says whether the driver has answered within `ms`. */
   async read(ms?: number, copy = this.data.ids.copy()): Promise<boolean> {
     const [{ node }, { workload }] = [copy, copy.dataset];
-    const kept = (items: readonly string[]) => this.#difference(copy, new Set(items));
+    const kept = (items: readonly string[]) => this.#difference(copy, [...items]);
     const request = { method: workload.readMethod(node), ...(node !== undefined && { node }), kept };
     return (await this.run.attempt(request, () => workload.read(this.store, node), ms)) !== undefined;
   }
@@ -70,9 +76,8 @@ export class Client {
     return (await Promise.all(copies.map((copy) => this.read(ms, copy)))).every(Boolean);
   }
 
-  #difference(copy: Copy, items: ReadonlySet<string>): Pick<Reply, 'added' | 'removed'> {
-    const last = this.#lastRead.get(copy) ?? new Set();
-    this.#lastRead.set(copy, items);
+  #difference(copy: Copy, items: readonly string[]): Pick<Reply, 'added' | 'removed'> {
+    const last = this.#lastRead.get(copy) ?? { items: [], set: new Set<string>() };
     // What the kit has not written is text from the system, and may hold a secret.
     const only = (among: ReadonlySet<string>, other: ReadonlySet<string>): string[] => {
       const found: string[] = [];
@@ -80,7 +85,17 @@ export class Client {
         if (!other.has(item)) found.push(copy.dataset.writeOf(item) ? item : this.run.redact(item));
       return found;
     };
-    const added = only(items, last);
-    return { added, removed: last.size + added.length === items.size ? [] : only(last, items) };
+    // Many stores list in the order of the writes. A new set for each read would then take most of the kit's time.
+    if (last.items.every((item, nth) => item === items[nth])) {
+      const further = new Set(items.slice(last.items.length));
+      const added = only(further, last.set);
+      for (const item of further) last.set.add(item);
+      this.#lastRead.set(copy, { items, set: last.set });
+      return { added, removed: [] };
+    }
+    const set = new Set(items);
+    this.#lastRead.set(copy, { items, set });
+    const added = only(set, last.set);
+    return { added, removed: last.set.size + added.length === set.size ? [] : only(last.set, set) };
   }
 }

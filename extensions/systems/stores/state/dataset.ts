@@ -46,6 +46,8 @@ export class Copy {
   called = 0;
   answered = 0;
   atMs = 0;
+  /** The line of the last read that lacked an item of the one before. */
+  shrunk = 0;
   readonly held = new Map<string, Write>();
   /** Items that nobody has written. */
   readonly invented = new Set<string>();
@@ -63,6 +65,7 @@ export class Copy {
   /** Takes a read, and gives the writes that are new in it. */
   update({ call, added = [], removed = [] }: Reply, line: number): readonly Write[] {
     [this.called, this.answered] = [call, line];
+    if (removed.length > 0) this.shrunk = line;
     for (const item of removed) {
       const key = this.dataset.workload.keyOf(item);
       if (!this.parts.delete(item) && !this.invented.delete(item) && this.held.delete(key)) this.#unchecked.add(key);

@@ -1,13 +1,12 @@
 /** Says for the table when and how a cluster came back to normal after its faults, or which nodes did not. */
 
-import { countOf } from '../../../../../model/util/lists.ts';
 import type { CheckContext, Follower } from '../../../history/checker.ts';
 import { seconds } from '../../../history/run.ts';
 import { asReplicated, asSharded } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import { CatchUps } from '../../state/catchUps.ts';
 import { Data } from '../../state/data.ts';
-import { type Copy, someOf } from '../../state/dataset.ts';
+import { type Copy, someOf, type Write } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { isLazy } from '../../state/quorum.ts';
 import { type Moment, Stalls } from '../../state/stalls.ts';
@@ -19,14 +18,15 @@ const operatorMethods = new Set(['repair', 'restoreQuorum', 'replace', 'forget',
 
 /** What one reader has shown since the faults ended. */
 interface Progress {
-  /** How many of the writes from before that it lacks. */
-  readonly lacking: number;
-  /** The first read with that result. */
+  /** The writes from before that it lacks, and the line of the read that has last shown that. */
+  readonly lacking: readonly Write[];
+  readonly line: number;
+  /** The first read that lacked so many. */
   readonly since: Moment;
   /** Whether an earlier read had another result. */
   readonly hasChanged: boolean;
   /** When the latest read was sent. */
-  askedMs: number;
+  readonly askedMs: number;
 }
 
 /** How the kit's wait for the cluster has ended. */
@@ -136,11 +136,15 @@ export class Recovery {
   }
 
   #read(copy: Copy, ended: Moment, askedMs: number, now: Moment): void {
-    const lacking = countOf(copy.dataset.due, (write) => write.due < ended.line && !copy.shows(write));
     const former = this.#readers.get(copy);
-    if (former?.lacking === lacking) former.askedMs = askedMs;
-    else this.#readers.set(copy, { lacking, since: now, hasChanged: former !== undefined, askedMs });
-    if (former !== undefined && lacking < former.lacking && this.#mustHoldAll(copy.node))
+    // A list of ids that has only grown can lack no further one, which saves a long load from checking all at each read.
+    const hasOnlyGrown = former !== undefined && copy.dataset === this.#data.ids && copy.shrunk <= former.line;
+    const candidates = hasOnlyGrown ? former.lacking : copy.dataset.due;
+    const lacking = candidates.filter((write) => write.due < ended.line && !copy.shows(write));
+    const result =
+      former?.lacking.length === lacking.length ? former : { since: now, hasChanged: former !== undefined };
+    this.#readers.set(copy, { ...result, lacking, line: now.line, askedMs });
+    if (former !== undefined && lacking.length < former.lacking.length && this.#mustHoldAll(copy.node))
       this.#amissMs = Math.max(this.#amissMs, former.askedMs);
   }
 
