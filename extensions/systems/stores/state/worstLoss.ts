@@ -100,9 +100,12 @@ function furtherFailover(rounds: readonly Round[]): NextRound | undefined {
   if (stalledMs === undefined || failoverMs === 0 || rounds.length >= FAILOVERS.atMost) return undefined;
   const times = rounds.map((round) => round.failoverMs).filter((ms) => ms > 0);
   const longestMs = Math.max(...times);
-  const fearedMs =
-    times.length < FAILOVERS.toCompare ? SPREAD_OF_TIMEOUTS * longestMs : 2 * longestMs - Math.min(...times);
-  if (longestMs > stalledMs || fearedMs <= stalledMs) return undefined;
+  // The fewer failovers were timed, the less of their true spread they show.
+  const marginMs = (FAILOVERS.atMost - times.length) * (longestMs - Math.min(...times));
+  const fearedMs = times.length < FAILOVERS.toCompare ? SPREAD_OF_TIMEOUTS * longestMs : longestMs + marginMs;
+  // A stall is judged by its lower bound, so one that seems just beyond the budget may not have broken it.
+  const isBroken = longestMs > stalledMs + durations.table.precisionMs(stalledMs);
+  if (isBroken || fearedMs <= stalledMs) return undefined;
   return { purpose: { shows: 'interval' }, loadMs: (rounds.length * longestMs) / FAILOVERS.atMost, faultMs: 0 };
 }
 

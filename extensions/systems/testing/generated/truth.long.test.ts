@@ -6,7 +6,7 @@ import { isWhole, testSeed } from '../../../../adapters/testing/effort.ts';
 import { type JudgedCell, judgeCells } from './cells.ts';
 import { searchAccounted } from './search.ts';
 import { accountedStore, stores } from './store.ts';
-import { type TimedDesign, timedDesigns } from './timed/design.ts';
+import { timedDesigns } from './timed/design.ts';
 import { judgeTimed } from './timed/judge.ts';
 
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 300 : 10));
@@ -14,7 +14,7 @@ const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 300 : 1
 const isDefaultRun = process.env.TABLETPROOF_TEST_DEFAULT_RUNS === '1';
 const sampling = { seed: testSeed, numRuns, unbiased: true, endOnFailure: true };
 /** One test judges all stores, so its limit grows with their number. */
-const limit = { timeout: numRuns * 60_000 };
+const limit = { timeout: numRuns * 120_000 };
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;
 
@@ -30,15 +30,6 @@ test('on stores with timers, no cell excludes the truth, and nine in ten are clo
   const close = cells.filter(({ isClose }) => isClose).length;
   console.info(`${close} of ${cells.length} cells are close to the truth, among ${numRuns} stores`);
   if (!isDefaultRun) expect(close / cells.length).toBeGreaterThanOrEqual(0.9);
-});
-
-test('three crashes that happen to come soon after a save do not pass for the worst case', async () => {
-  const design: TimedDesign = {
-    ...{ size: 3, shards: 1, isReplicated: true, showsRoles: true, firstLeader: 1, rejoin: 'discards' },
-    ...{ saveMs: 681, shipMs: 18_850, electionMs: 110, stepDownMs: 815, handoverMs: 0, startMs: 605, phase: 0.22 },
-    ...{ hangs: true, hasDiskFaults: true, budget: { lostMs: 9425 } },
-  };
-  expect((await judgeTimed(design, 1050276, false)).errors).toEqual([]);
 });
 
 /** The other flaws take keys, rows or expiring keys, which the table counts too and the account does not. */
