@@ -131,7 +131,9 @@ export function withTime(
 
 /** @throws UsageError for an option on the command line that is not one of these, and so means nothing for `subject` */
 export function expectOnly(command: Command, names: readonly string[], subject: string): void {
-  const isStray = (name: string): boolean => command.getOptionValueSource(name) === 'cli' && !names.includes(name);
+  // This one reaches every target through the environment.
+  const allowed = [...names, 'allowUnconfined'];
+  const isStray = (name: string): boolean => command.getOptionValueSource(name) === 'cli' && !allowed.includes(name);
   const stray = command.options.find((each) => isStray(each.attributeName()));
   if (stray !== undefined) throw new UsageError(`leave out ${stray.long}: it has no effect on ${subject}`);
 }

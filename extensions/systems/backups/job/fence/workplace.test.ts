@@ -124,11 +124,11 @@ describe.runIf(process.platform === 'linux')('where namespaces are not allowed',
     expect(hasRun()).toBe(false);
   });
 
-  test('with --allow-unconfined, the commands run', async () => {
+  test.each(['certify', 'doctor'])('with --allow-unconfined, %s runs the commands', async (name) => {
     forbidNamespaces();
     vi.stubEnv(UNCONFINED_VARIABLE, '');
-    const { words, hasRun } = deletingJob();
-    await tabletproof(['doctor', ...words, '--allow-unconfined']);
+    const { words, out, hasRun } = deletingJob();
+    await tabletproof([name, ...words, ...(name === 'certify' ? ['--out', out] : []), '--allow-unconfined']);
     expect(hasRun()).toBe(true);
   });
 
