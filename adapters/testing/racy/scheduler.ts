@@ -127,7 +127,6 @@ export class Scheduler extends Tables {
     if (!isCurrent()) return race === 'frees the slots of a dropped table twice' ? this.#take(clone, -1) : undefined;
     if (areUp()) return this.#finish(clone, { loads, version });
     this.#end(clone, 'CANCELLED', 'a backend has died');
-      this.#remove(tablet, source);
     if (race === 'keeps the slots of a clone whose backend dies at its end') this.#take(clone, 1);
   }
 
