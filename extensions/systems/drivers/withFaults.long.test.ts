@@ -96,7 +96,7 @@ describe.runIf(hasNetwork)('in namespaces', () => {
   test('systems share no ports, and pass on their size, errors, secrets and exits', async () => {
     const open = await opener('asking');
     const [first, { call, scope }] = [await open(1), await open(1)];
-    await expect(call('fail')).rejects.toThrow('denied: made-inside');
+    await expect(call('fail')).rejects.toThrow('denied: ***');
     expect(scope.redact('made-inside')).toBe('***');
     await expect(call('ask', 'a', 'exit')).rejects.toThrow();
     await vi.waitFor(() => expect(scope.crashes()).toEqual(['a ended with exit code 3']), patience);
