@@ -27,6 +27,8 @@ export interface CampaignContext {
 /** The context of a campaign or a job that begins now. */
 export function newContext(options: CampaignOptions, endMs: EndMs = never, totals = emptyTotals()): CampaignContext {
   options.adapter.endBy?.(endMs);
+  // A count of zero tells the report, also one that is merged from shards, that this adapter cannot have races.
+  if (options.adapter.followsTiming === false) totals.races ??= { scenarios: 0, overlapped: 0 };
   const parts = { options, policy: policyFor(options), judged: judgedOf(options), totals, shrunk: new Set<string>() };
   return { ...parts, budget: new Budget({ endMs, bail: options.bail }, reservesFor(parts), totals) };
 }

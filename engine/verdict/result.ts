@@ -92,8 +92,6 @@ export function resultOf(
     ...(totals.reach === undefined ? {} : { reach: totals.reach }),
     ...(coverage === undefined ? {} : { branches: { reached: coverage.reached.size, total: coverage.branches } }),
     ...(totals.overlaps.size === 0 ? {} : { overlaps: overlapCoverage(totals.overlaps) }),
-    // No scenarios tell a report that the adapter cannot have races, which is untrue of a run that has ended before the first.
-    ...(options.adapter.followsTiming === false && { races: { scenarios: 0, overlapped: 0 } }),
     ...(totals.races !== undefined && { races: totals.races }),
     ...(totals.goals && { goals: totals.goals }),
     ...account,
