@@ -25,7 +25,8 @@ export function walkTablets(
     start: initialState(profile, plan.topology),
     step: step.bind(undefined, referenceRules),
     runs: tabletRuns,
-    isImpossible: overfills,
+    // The backends of a stepped frontend are simulated and take any write, and its fixed list of scenarios must stay as it is.
+    ...(options.isDense !== true && { isImpossible: overfills }),
   };
   return follow(
     plan,
