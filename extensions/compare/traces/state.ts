@@ -29,7 +29,7 @@ export function observedRows(looks: readonly Observation[], names: Aliases): Can
     ...taskDetails([...history, ...seen.running, ...seen.pending], names),
   ]);
   return [
-    ...rows.map((row) => ({ ...row, cells: { ...inOrder(row.cells), ...details.get(row.name) } })),
+    ...rows.map((row) => ({ ...row, cells: { ...inOrder(withoutHistory(row.cells)), ...details.get(row.name) } })),
     ...copyRows(
       looks.flatMap(({ witnessed = [] }) => witnessed),
       names,
@@ -113,4 +113,9 @@ export function digestOf(state: State, kind = ''): string {
     Object.entries(cells).flatMap(([column, value]) => (isLeftOut(column) ? [] : `${name} ${column} ${value}`)),
   );
   return createHash('sha256').update(lines.sort().join('\n')).digest('hex').slice(0, 12);
+}
+
+/** That a replica has had a predecessor helps to explain a finding. It is no state of the build, and recorded bases lack it. */
+function withoutHistory({ NewReplicaId: _, ...cells }: Readonly<Record<string, string>>): Record<string, string> {
+  return cells;
 }
