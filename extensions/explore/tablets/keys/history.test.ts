@@ -5,12 +5,15 @@ import { sampled } from '../../../../adapters/testing/effort.ts';
 import { profileNamed } from '../../../../model/profile.ts';
 import { referenceRules } from '../../../../model/replication/rules.ts';
 import { initialState, step } from '../../../../model/replication/step.ts';
-import { enter, newLedger } from '../../../../properties/questions/index.ts';
+import { enter, type Ledger, newLedger } from '../../../../properties/questions/index.ts';
 import { firstLook, nextLook } from '../looking.ts';
 import { scopes } from '../scopes.ts';
 import { Histories, type History, leavesHistory } from './history.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
+
+/** Explored states leave out when a backend last came back, as their keys do. */
+const withoutRevival = ({ revival: _, ...ledger }: Ledger) => ledger;
 
 describe('histories', () => {
   for (const scope of sampled(scopes, 2)) {
@@ -33,8 +36,8 @@ describe('histories', () => {
               : histories.next(history, (copy) => enter(copy, command, result.outcome, after, profile));
             expect(history.ledger).toEqual(before);
             enter(ledger, command, result.outcome, after, profile);
-            expect(next.ledger).toEqual(ledger);
-            const text = inspect(ledger, { depth: null });
+            expect(withoutRevival(next.ledger)).toEqual(withoutRevival(ledger));
+            const text = inspect(withoutRevival(ledger), { depth: null });
             expect(next, 'however the ledger came to hold this').toBe(known.get(text) ?? next);
             known.set(text, next);
             [history, state, look] = [next, result.state, after];
