@@ -12,6 +12,7 @@ import { type AsWritten, asWritten } from '../compose/file/asWritten.ts';
 import { namedFiles, usualNames } from '../compose/file/names.ts';
 import { proposalFor } from '../compose/file/proposal.ts';
 import { type ComposeFiles, expectFewContainers, readComposeFiles } from '../compose/file/read.ts';
+import { withReferencesFilled } from '../compose/file/references.ts';
 import { SWITCH_OVER } from '../compose/file/switchovers.ts';
 import { checkMerged } from './checkCompose.ts';
 
@@ -56,7 +57,7 @@ function withBlock(files: ComposeFiles, block: string, { sources = [] }: AsWritt
   const backup: unknown = Object(Object(proposed).backup).service;
   const named = Object.entries(allProfiles.services).filter(([name]) => name === backup);
   const services = { ...project.services, ...Object.fromEntries(named) };
-  return { ...files, project: { ...allProfiles, services, 'x-tabletproof': proposed } };
+  return { ...files, project: withReferencesFilled({ ...allProfiles, services, 'x-tabletproof': proposed }) };
 }
 
 /**

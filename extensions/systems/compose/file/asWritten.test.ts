@@ -5,8 +5,9 @@ import { parse, stringify } from 'yaml';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { projectOf } from '../testing/projects.ts';
 import { forShell, valuesAsWritten } from './asWritten.ts';
-import type { Service } from './project.ts';
+import { mapValues, type Service } from './project.ts';
 import { proposalFor } from './proposal.ts';
+import { referenceFlaws, withReferencesFilled } from './references.ts';
 
 const variable = (name: string): string => `$\{${name}}`;
 
@@ -44,10 +45,47 @@ test('a block keeps each variable, also where two have the same value', () => {
   });
 });
 
-test('a value from an env_file comes from .env, or else from the container', () => {
+test('a value from an env_file comes from .env, or else from its service', () => {
   const written = { db: { env_file: '.env' }, backup: { env_file: 'backup.env' } };
   const { block } = proposed(written, { db, backup }, 'POSTGRES_DB=shop\n');
-  expect(parse(block)['x-tabletproof'].backup.restore).toContain(`-U "$$PGUSER" -d '${variable('POSTGRES_DB')}'`);
+  expect(parse(block)['x-tabletproof'].backup.restore).toContain(
+    `-U '{{backup.env.PGUSER}}' -d '${variable('POSTGRES_DB')}'`,
+  );
+});
+
+const owned = { ...db, environment: { POSTGRES_USER: 'hidden owner', POSTGRES_DB: 'hidden', PGDATA: '/hidden' } };
+const job = (environment: Record<string, string>, more: Service = {}) => ({ ...backup, environment, ...more });
+const member = { image: 'mongo', command: ['mongod', '--replSet', '$MONGO_REPLICA_SET', '--port', '$PORT'] };
+const inSet = { ...member, environment: { MONGO_REPLICA_SET: 'hidden', PORT: '377' } };
+
+test.each<[string, Record<string, Service>]>([
+  ['an account and a folder', { db: owned, backup: job({}) }],
+  ['another database', { db: owned, backup: job({ PGDATABASE: 'hidden2', KEEP_DAYS: '377' }) }],
+  ['a list of databases', { db: owned, backup: job({ POSTGRES_DB: 'hidden2,hidden3' }) }],
+  ['a URL', { db: owned, backup: job({ DATABASE_URL: 'postgres://db/hidden2' }) }],
+  ['a suffix', { db: owned, backup: job({ BACKUP_SUFFIX: '.hidden.gz' }, { image: 'postgres-backup-local' }) }],
+  [
+    'a stanza',
+    { db: owned, backup: job({ PGBACKREST_STANZA: 'hidden' }, { command: ['sh', '-c', 'pgbackrest backup'] }) },
+  ],
+  ['a replica set', { a: inSet, b: inSet }],
+])('no value of an env_file is written, and the kit finds each again: %s', (_, services) => {
+  const written = mapValues(services, () => ({ env_file: 'own.env' }));
+  const { block, switchover } = proposed(written, services, '');
+  expect(block + switchover).not.toMatch(/hidden|377/);
+  const project = projectOf(services);
+  const literal = proposalFor(project).block.replace(/^ {2}# (?=backup:| )/gm, '  ');
+  const unquoted = (value: unknown) => JSON.stringify(value).replace(/['"\\]/g, '');
+  expect(literal).toMatch(/hidden/);
+  expect(unquoted(withReferencesFilled({ ...project, ...parse(block) })['x-tabletproof'])).toBe(
+    unquoted(parse(literal)['x-tabletproof']),
+  );
+});
+
+test('a reference to a variable that its service lacks is refused, and other braces stay', () => {
+  const project = { ...projectOf({ db }), 'x-tabletproof': { user: '{{db.env.GONE}}', write: '{{a.env.B}} {{.Id}}' } };
+  expect(referenceFlaws(project)).toMatchObject([{ pointer: '/x-tabletproof/user', found: 'db has no variable GONE' }]);
+  expect(withReferencesFilled(project)).toEqual(project);
 });
 
 test('a switchover keeps the variable of a port', () => {

@@ -6,6 +6,7 @@ import { isSecretName } from '../../../../reports/redactor.ts';
 import { settingsIn } from '../../../host/processes/settings.ts';
 import { settingsAt } from './mounted.ts';
 import type { ComposeFiles } from './read.ts';
+import { referenceTo, referredValue } from './references.ts';
 import { type Launch, unresolvedFiles, writtenLaunches, writtenVariable } from './written.ts';
 
 /** A value that the files take from a variable. */
@@ -17,8 +18,8 @@ export interface Source {
   readonly names: string;
   /** Such as `${PORT:-6379}`. Absent if only an `env_file` has the value, which Compose puts into no other place. */
   readonly written?: string | undefined;
-  /** The variable that has it in the container. */
-  readonly variable?: string;
+  /** Such as `{{db.env.PGDATA}}`, which only a block can have. */
+  readonly reference?: string;
 }
 
 /** What a proposal may repeat of the files. */
@@ -59,15 +60,38 @@ function sourcesWithin(value: unknown, variables: Variables, service?: string): 
   });
 }
 
-/** The variables that an `env_file` gives, or that a service takes over by their names. */
+/** The paths at which a service mounts something. */
+function targetsOf(service: unknown): readonly unknown[] {
+  const volumes: unknown = Object(service).volumes;
+  const targetIn = (mount: string) =>
+    mount
+      .match(/(?:\$\{[^{}]*\}|[^:])+/g)
+      ?.slice(0, 2)
+      .at(-1);
+  return Array.isArray(volumes) ? volumes.map((each) => (isObject(each) ? each.target : targetIn(String(each)))) : [];
+}
+
+/** The values that a service gets from an `env_file`, from a file that a variable names, or by a name alone. */
 function sourcesOutside(files: ComposeFiles, variables: Variables): readonly Source[] {
-  return Object.entries((files.allProfiles ?? files.project).services).flatMap(([service, { environment = {} }]) =>
-    Object.entries(environment).flatMap(([name, value]) => {
+  const project = files.allProfiles ?? files.project;
+  return Object.entries(project.services).flatMap(([service, { environment = {} }]) => {
+    const given = Object.keys(environment);
+    const ofVariables = given.flatMap((key): Source | readonly Source[] => {
+      const name = key.replace(/_FILE$/, '');
+      const value = referredValue(project, service, name);
       if (!value || isSecretName(name) || writtenVariable(files, service, name) !== undefined) return [];
       const written = variables[name] === value ? `\${${name}}` : undefined;
-      return { value, service, names: name, written, variable: name };
-    }),
-  );
+      return { value, service, names: name, written, reference: referenceTo(service, name) };
+    });
+    const database = referredValue(project, service);
+    const isSpelledOut = given.some((name) =>
+      writtenVariable(files, service, name)
+        ?.split(/[/,? ]/)
+        .includes(`${database}`),
+    );
+    if (database === undefined || isSpelledOut) return ofVariables;
+    return [...ofVariables, { value: database, service, names: 'DATABASE', reference: referenceTo(service) }];
+  });
 }
 
 /** All values that the files take from variables, except for secrets. */
@@ -75,11 +99,20 @@ export function sourcesIn(files: ComposeFiles): readonly Source[] {
   const variables = { ...settingsIn(settingsAt(join(files.folder, '.env')).join('\n')), ...process.env };
   const within = unresolvedFiles(files).flatMap((file) => [
     ...Object.entries(isObject(file.services) ? file.services : {}).flatMap(([name, service]) =>
-      KEYS.flatMap((key) => sourcesWithin({ [key]: Object(service)[key] }, variables, name)),
+      [
+        ...KEYS.map((key) => ({ [key]: Object(service)[key] })),
+        ...targetsOf(service).map((path) => ({ path })),
+      ].flatMap((part) => sourcesWithin(part, variables, name)),
     ),
     ...sourcesWithin(file['x-tabletproof'], variables),
   ]);
   return [...within, ...sourcesOutside(files, variables)];
+}
+
+/** Those of these services, in their order, and then those of the block. */
+function fitting(sources: readonly Source[] = [], meaning: RegExp, services: readonly string[]): readonly Source[] {
+  const meant = sources.filter(({ names }) => meaning.test(names));
+  return [...services, undefined].flatMap((service) => meant.filter((each) => each.service === service));
 }
 
 /**
@@ -92,10 +125,31 @@ export function writtenForm(
   meaning: RegExp,
   services: readonly string[],
 ): string | undefined {
-  const fitting = sources?.filter((each) => each.value === value && meaning.test(each.names)) ?? [];
-  return [...services, undefined]
-    .flatMap((service) => fitting.filter((each) => each.service === service))
-    .find(({ written }) => written !== undefined)?.written;
+  return fitting(sources, meaning, services).find((each) => each.value === value && each.written)?.written;
+}
+
+/** The same for a block, which can also refer to a variable of a service. Undefined if the value is from none. */
+export const formInBlock: typeof writtenForm = (sources, value, meaning, services) =>
+  writtenForm(sources, value, meaning, services) ??
+  fitting(sources, meaning, services).find((each) => each.value === value)?.reference;
+
+/** Guessed commands repeat ports, folders, endings of files, and the names of groups and of files of settings. */
+const REPEATED = /port|dir|path|folder|suffix|master|monitor|repl\w*set|stanza|patroni|conf/i;
+
+/**
+ * A guessed command, in which each value that comes from a variable has given way to that variable.
+ * @param services the one in which the command runs, and then the others that it may name.
+ */
+export function withVariables(command: string, services: readonly string[], written?: AsWritten): string {
+  const values = fitting(written?.sources, REPEATED, services).flatMap(({ value }) => value || []);
+  if (values.length === 0) return command;
+  const anyValue = values.map((value) => value.replace(/[^\w]/g, '\\$&')).join('|');
+  const word = new RegExp(String.raw`(?<![\w$./{-])(?:${anyValue})(?![\w./}-])`, 'g');
+  return command.replace(word, (value, position: number) => {
+    if (services.includes(value)) return value;
+    const hosts = services.filter((name) => command.slice(0, position).endsWith(`${name}:`));
+    return formInBlock(written?.sources, value, REPEATED, [...hosts, ...services]) ?? value;
+  });
 }
 
 /** The names of a data folder. */

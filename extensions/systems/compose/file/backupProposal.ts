@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { lex } from '../../../../adapters/stdio/words.ts';
 import { secretsOfUrls } from '../../../../reports/redactor.ts';
 import type { Guesses } from '../../clients/recognition.ts';
-import { type AsWritten, writtenForm } from './asWritten.ts';
+import { type AsWritten, formInBlock, withVariables } from './asWritten.ts';
 import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
@@ -112,15 +112,14 @@ function withWrittenNames(
   { job, node }: Pick<BackupSite, 'job' | 'node'>,
   written?: AsWritten,
 ): string {
-  return command.replace(/(?<= -[Uud] )\S+|(?<= -u \S+ )\S+$/g, (name, position: number) => {
-    const meaning = / -[Uu] $/.test(command.slice(0, position)) ? USER : DATABASE;
-    const form = writtenForm(written?.sources, name, meaning, [job.name, node.name]);
-    if (form !== undefined) return `'${marked(form)}'`;
-    const { variable } =
-      written?.sources?.find((each) => each.service === job.name && each.value === name && meaning.test(each.names)) ??
-      {};
-    return variable === undefined ? name : `"$${variable}"`;
-  });
+  return command.replace(
+    /(?<= -[Uud] )(?:'[^']*'|\S+)|(?<= -u (?:'[^']*'|\S+) )(?:'[^']*'|[^\s']+)$/g,
+    (word, position: number) => {
+      const meaning = / -[Uu] $/.test(command.slice(0, position)) ? USER : DATABASE;
+      const form = formInBlock(written?.sources, word.replace(/^'|'$/g, ''), meaning, [job.name, node.name]);
+      return form === undefined ? word : `'${marked(form)}'`;
+    },
+  );
 }
 
 function writtenWordsOf(command: Launch['command'] = []): readonly string[] {
@@ -187,33 +186,41 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
   const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written?.launchOf(job.name));
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
   const days = keepDaysOf(job, script);
-  const keepDays = days && (writtenForm(written?.sources, String(days), /DAYS|mtime/i, [job.name]) ?? days);
+  const keepDays = days && (formInBlock(written?.sources, String(days), /DAYS|mtime/i, [job.name]) ?? days);
+  const guessed = (command: string) => withVariables(forCompose(command), [job.name, site.node.name], written);
   const guess = (command: string, meaning: string) =>
-    [forCompose(command), command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
+    [command, command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;
   return {
     service: [job.name, 'the commands run in its image, and its own schedule does not'],
-    run: guess(run, run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup'),
-    list: guess(list, 'prints the id of each backup'),
-    restore: guess(withWrittenNames(restore, site, written), 'restores the backup $$SNAPSHOT after the disk was lost'),
+    run: guess(
+      forCompose(run),
+      run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup',
+    ),
+    list: guess(guessed(list), 'prints the id of each backup'),
+    restore: guess(
+      guessed(withWrittenNames(restore, site, written)),
+      'restores the backup $$SNAPSHOT after the disk was lost',
+    ),
     keep: [1, 'so many of the newest backups must always restore'],
     ...(keepDays !== undefined && { keepDays: [keepDays, 'older backups expire'] }),
   };
 }
 
 /** pgBackRest mostly runs in the container of the database, which names it as its `archive_command`. */
-function inNode(node: View): Guesses | undefined {
+function inNode(node: View, written?: AsWritten): Guesses | undefined {
   const stanza = node.texts
     .map((text) => /pgbackrest .*?--stanza[= ]([\w-]+).* archive-push/.exec(text)?.[1])
     .find(Boolean);
   if (stanza === undefined) return undefined;
   const program = `gosu postgres pgbackrest --stanza=${stanza}`;
   const { list, restore } = withPgBackRest(program);
+  const guessed = (command: string) => withVariables(forCompose(command), [node.name], written);
   return {
     service: [node.name, 'the database archives its log by pgBackRest'],
-    setup: [`${program} stanza-create`, 'it runs once'],
-    run: [`${program} backup`, 'it makes one backup; give it the options that your schedule does'],
-    list: [list, 'it prints the id of each backup'],
-    restore: [forCompose(restore), 'it restores the backup $$SNAPSHOT after the disk was lost'],
+    setup: [guessed(`${program} stanza-create`), 'it runs once'],
+    run: [guessed(`${program} backup`), 'it makes one backup; give it the options that your schedule does'],
+    list: [guessed(list), 'it prints the id of each backup'],
+    restore: [guessed(restore), 'it restores the backup $$SNAPSHOT after the disk was lost'],
     keep: [1, 'so many of the newest backups must always restore'],
   };
 }
@@ -247,7 +254,7 @@ export function backupProposalFor(
       return obstacle ? `The backup by ${each.name} is not tried, since ${obstacle}, and run init again.` : [];
     return `${each.name} looks like a backup service, but ${job ? `only ${job.name} is tried` : why}.`;
   });
-  const own = node && !second && !job ? inNode(node) : undefined;
+  const own = node && !second && !job ? inNode(node, written) : undefined;
   if (own !== undefined) return { guesses: own, services: [], remarks };
   if (node === undefined || job === undefined || obstacle !== undefined) return { services: [], remarks };
   const database = databaseOf(job);
@@ -255,7 +262,7 @@ export function backupProposalFor(
   const isOther = database !== undefined && sources !== undefined && database !== node.setting(sources)?.value;
   return {
     guesses: guessesFor({ project, job, node, protocol }, written),
-    ...(isOther && { database: writtenForm(written?.sources, database, DATABASE, [job.name]) ?? database }),
+    ...(isOther && { database: formInBlock(written?.sources, database, DATABASE, [job.name]) ?? database }),
     services: [job.name, ...bucketServicesOf(project, job)],
     remarks,
   };

@@ -7,13 +7,14 @@ import { basename } from 'node:path';
 import { stringify } from 'yaml';
 import type { Protocol } from '../../clients/protocol.ts';
 import type { Guesses } from '../../clients/recognition.ts';
-import { type AsWritten, DATA_FOLDER, writtenForm } from './asWritten.ts';
+import { type AsWritten, DATA_FOLDER, formInBlock, withVariables } from './asWritten.ts';
 import { backupProposalFor } from './backupProposal.ts';
 import { containersOf } from './block.ts';
 import { holdsData, loginFor } from './conventions.ts';
 import { namesHost } from './destinations.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
+import { mapTexts } from './references.ts';
 import { unsafeSettings } from './safety.ts';
 import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong } from './servers.ts';
 import { isApplication, type SeenStore, storesIn } from './stores.ts';
@@ -83,7 +84,7 @@ function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly 
     const ofBitnami = /bitnami/.test(node.image) ? `/bitnami/${imageName(node.image).replace(/-.*/, '')}` : undefined;
     const folder = node.setting(recognition.dataFrom)?.value ?? recognition.presetData?.(node) ?? ofBitnami;
     if (isMounted(node) || !folder?.startsWith('/')) return [];
-    const form = writtenForm(written?.sources, folder, DATA_FOLDER, [node.name]) ?? folder;
+    const form = formInBlock(written?.sources, folder, DATA_FOLDER, [node.name]) ?? folder;
     return containersOf(project, node.name).map((name) => [name, form] as const);
   });
   if (folders.length === 0) return {};
@@ -204,11 +205,20 @@ function guessesFor(project: Project, protocol: Protocol, choice: Choice, writte
     // The client's guesses come early, and also have the last word.
     ...own,
   };
+  const services = [...nodes, ...others].map(({ name }) => name);
+  const commands = Object.entries(guesses).flatMap(([key, [value, reason]]) =>
+    key === 'setup' || key === 'entry'
+      ? [[key, [mapTexts(value, (text) => withVariables(text, services, written)), reason]] as const]
+      : [],
+  );
   const remarks = [
     lacksPassword && 'The nodes name no password. If the servers demand one, add user and password here.',
     lacksReplication && 'No service starts the replication. List the commands that do under setup.',
   ];
-  return { guesses, remarks: remarks.flatMap((remark) => remark || []) };
+  return {
+    guesses: { ...guesses, ...Object.fromEntries(commands) },
+    remarks: remarks.flatMap((remark) => remark || []),
+  };
 }
 
 function withoutClient(nodes: readonly View[]): ReturnType<typeof guessesFor> {

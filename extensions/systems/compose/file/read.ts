@@ -13,6 +13,7 @@ import { durations } from '../../../host/durations.ts';
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project, without } from './project.ts';
+import { referenceFlaws, withReferencesFilled } from './references.ts';
 import { rewordingsIn } from './rewordings.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
@@ -132,8 +133,8 @@ async function readWith(paths: readonly string[], options: readonly string[]): P
   noteSecretsOfVariables(folder, paths.map(readTextFile), checked.value);
   const unset = unsetVariables(warnings);
   const rewordings = [...new Set(paths)].map((path) => rewordingsIn(readTextFile(path), checked.value, unset));
-  const files = { paths, folder, project: checked.value, notes: notesOnUnset(unset) };
-  const flaws = rewordings.flatMap((each) => each.flaws);
+  const files = { paths, folder, project: withReferencesFilled(checked.value), notes: notesOnUnset(unset) };
+  const flaws = [...rewordings.flatMap((each) => each.flaws), ...referenceFlaws(checked.value)];
   if (flaws.length > 0) throw errorOf(files, flaws);
   const doubts = rewordings.flatMap((each) => each.warnings);
   const told = doubts.map(({ pointer, found, expected }) => `${placeOf(files, pointer)}: ${found}; write ${expected}.`);

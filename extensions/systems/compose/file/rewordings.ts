@@ -30,7 +30,9 @@ function leavesOf(value: unknown, pointer: string): readonly (readonly [string, 
   return Object.entries(value).flatMap(([key, member]) => leavesOf(member, `${pointer}/${key}`));
 }
 
-const leavesOfBlock = (file: unknown) => (isObject(file) ? leavesOf(file['x-tabletproof'], '/x-tabletproof') : []);
+/** The texts and numbers of a file's block, by their pointers. */
+export const leavesOfBlock = (file: unknown) =>
+  isObject(file) ? leavesOf(file['x-tabletproof'], '/x-tabletproof') : [];
 
 /** Whether the command itself, the kit or a container gives the variable a value. */
 function isOfShell(name: string, command: string, { services }: Project): boolean {

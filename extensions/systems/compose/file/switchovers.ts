@@ -2,7 +2,7 @@
 
 import { stringify } from 'yaml';
 import type { Recognised, Switchover } from '../../clients/protocol.ts';
-import { type AsWritten, writtenForm } from './asWritten.ts';
+import { type AsWritten, withVariables } from './asWritten.ts';
 import { containersOf } from './block.ts';
 import { mapValues, type Project } from './project.ts';
 
@@ -20,18 +20,6 @@ function operatorFor({ services }: Project, { steps, withoutShell }: Switchover)
     command: 'sleep infinity',
     networks: Object.keys(networks),
   };
-}
-
-/** The commands repeat ports, the name of a group, and the path of a file of settings. */
-const REPEATED = /port|master|monitor|patroni|conf/i;
-
-/** @param services the one in which the command runs, and then the others that it may name. */
-function withVariables(command: string, services: readonly string[], written?: AsWritten): string {
-  return command.replace(/(?<![\w$./-])[\w./-]+/g, (word, position: number) => {
-    const hosts = services.filter((name) => command.slice(0, position).endsWith(`${name}:`));
-    if (services.includes(word)) return word;
-    return writtenForm(written?.sources, word, REPEATED, hosts.length > 0 ? hosts : services.slice(0, 1)) ?? word;
-  });
 }
 
 /** A compose file with the procedure; undefined if the system has no command for a switchover. */

@@ -1,0 +1,55 @@
+/**
+ * Lets a block name a setting of a service, as in `{{db.env.POSTGRES_USER}}`. Compose puts the values of an `env_file`
+ * only into the container, so `${NAME}` cannot reach them. It leaves these references alone, and the kit fills them in.
+ */
+
+import type { Flaw } from '../../../../model/util/flaw.ts';
+import { isObject } from '../../../../model/util/json.ts';
+import { databaseOf } from './destinations.ts';
+import { mapValues, type Project } from './project.ts';
+import { leavesOfBlock } from './rewordings.ts';
+import { viewOf } from './view.ts';
+
+/** The groups are the service and its variable. */
+const REFERENCE = /\{\{([\w.-]+?)\.(?:env\.(\w+)|database)\}\}/g;
+
+/** @param variable without it, the database that the variables of the service name, perhaps in a list or a URL. */
+export function referenceTo(service: string, variable?: string): string {
+  return `{{${service}.${variable === undefined ? 'database' : `env.${variable}`}}}`;
+}
+
+/** What such a reference stands for. A variable may also be given as a file, by `NAME_FILE`. */
+export function referredValue(project: Project, service: string, variable?: string): string | undefined {
+  const view = viewOf(project, service);
+  return variable === undefined ? databaseOf(view) : view.setting([variable])?.value;
+}
+
+/** A value of YAML, after a change to each text in it. */
+export function mapTexts(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === 'string') return change(value);
+  if (Array.isArray(value)) return value.map((item) => mapTexts(item, change));
+  return isObject(value) ? mapValues(value, (member) => mapTexts(member, change)) : value;
+}
+
+/** Braces that name no service may belong to a template in a command, and stay. */
+export function withReferencesFilled(project: Project): Project {
+  const block = project['x-tabletproof'];
+  if (block === undefined) return project;
+  const filled = (text: string): string =>
+    text.replace(REFERENCE, (whole, service: string, variable?: string) => {
+      return referredValue(project, service, variable) ?? whole;
+    });
+  return { ...project, 'x-tabletproof': mapTexts(block, filled) };
+}
+
+/** The references to something that a service of the project lacks. */
+export function referenceFlaws(project: Project): readonly Flaw[] {
+  return leavesOfBlock(project).flatMap(([pointer, value]) =>
+    [...String(value).matchAll(REFERENCE)].flatMap(([, service = '', variable]) => {
+      if (!Object.hasOwn(project.services, service) || referredValue(project, service, variable) !== undefined)
+        return [];
+      const found = variable === undefined ? `${service} names no database` : `${service} has no variable ${variable}`;
+      return { pointer, found, expected: `it in the environment or the env_file of ${service}` };
+    }),
+  );
+}
