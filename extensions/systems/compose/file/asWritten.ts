@@ -144,7 +144,7 @@ export function withVariables(command: string, services: readonly string[], writ
   const values = fitting(written?.sources, REPEATED, services).flatMap(({ value }) => value || []);
   if (values.length === 0) return command;
   const anyValue = values.map((value) => value.replace(/[^\w]/g, '\\$&')).join('|');
-  const word = new RegExp(String.raw`(?<![\w$./{-])(?:${anyValue})(?![\w./}-])`, 'g');
+  const word = new RegExp(String.raw`(?<![\w$./{-])(?:${anyValue})(?![\w.}-])`, 'g');
   return command.replace(word, (value, position: number) => {
     if (services.includes(value)) return value;
     const hosts = services.filter((name) => command.slice(0, position).endsWith(`${name}:`));
