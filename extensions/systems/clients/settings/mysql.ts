@@ -77,9 +77,17 @@ function semiSynchronous({ nodes, writers, quorum }: Deployment): Remedy | undef
   };
 }
 
+/** Whether Galera starts again after a merge depends on which server has stopped last, so a rehearsal may pass by chance. */
+function byHand({ title, against }: Remedy): Remedy {
+  const caution =
+    'Restart one server of Galera at a time, and let it join the running ones. `docker compose up` would stop all at once, and the cluster would stay down.';
+  return { title, against, place: 'in the options of each server', caution };
+}
+
 function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
-  const { writers } = deployment;
-  return [
+  const { nodes, writers } = deployment;
+  const isGalera = nodes.length > 1 && nodes.some(({ settings }) => settings.wsrep_on === 'ON');
+  const all = [
     remedyByOptions(['unsynced writes'], writers, syncing),
     semiSynchronous(deployment),
     remedyByOptions(['lost updates'], writers, (own) => ({
@@ -89,6 +97,7 @@ function remedies(deployment: Deployment): ReturnType<Tuning['remedies']> {
       wsrep_sync_wait: own.wsrep_on === 'ON' && own.wsrep_sync_wait === '0' && '1',
     })),
   ];
+  return isGalera ? all.map((each) => each && byHand(each)) : all;
 }
 
 /** For the record of `mysql`. */

@@ -48,6 +48,14 @@ test('no option makes the first start of MySQL wait for a replica, or needs a pl
   expect(remediesOf(mysqlTuning, {}, { ...settings, init_file: '/own.sql' })[0]?.options).toBeUndefined();
 });
 
+test('no file restarts all servers of Galera at once', () => {
+  const remedies = remediesOf(mysqlTuning, {}, { wsrep_on: 'ON', wsrep_sync_wait: '0', innodb_doublewrite: 'OFF' });
+  expect(remedies.map(({ title, options, caution }) => [title, options, caution])).toEqual([
+    ['innodb_doublewrite=ON', undefined, expect.stringContaining('one server')],
+    ['wsrep_sync_wait=1', undefined, expect.stringContaining('one server')],
+  ]);
+});
+
 test.each([
   ['no', true],
   ['yes', false],
