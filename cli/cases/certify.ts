@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { campaignDefaults } from '../../engine/index.ts';
 import { type CaseResult, emptyResult, type Shard } from '../../engine/search/index.ts';
+import { distinctBy } from '../../model/util/lists.ts';
 import { freeChangesName } from '../../reports/cases/changes.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
@@ -174,9 +175,9 @@ async function search(given: Search, session: Session, context: Context): Promis
     .finally(follower.end);
 }
 
-function scenarioNames(goals: OpenCaseTarget['goals'] = []): readonly string[] {
-  const runnable = goals.filter(({ obstacle }) => obstacle === undefined);
-  return [...new Set(runnable.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+function fixedScenariosOf(goals: OpenCaseTarget['goals'] = []): readonly { id: string; name: string }[] {
+  const cases = goals.flatMap(({ obstacle, cases }) => (obstacle === undefined ? cases : []));
+  return distinctBy(cases, ({ name }) => name).map(({ id = '', name }) => ({ id, name }));
 }
 
 /** Adds what the target proposes. The report is saved before the trials, which take a while and may be interrupted. */
@@ -199,17 +200,20 @@ function list(target: OpenCaseTarget, { format }: Options, context: Context): nu
     ...properties.map(({ id, title }) => [id, title]),
     ...notChecked.map(({ id, reason }) => [id, `not checked: ${reason}`]),
   ];
-  const scenarios = scenarioNames(target.goals);
-  const onRequest = scenarioNames(target.onRequest);
+  const scenarios = fixedScenariosOf(target.goals);
+  const onRequest = fixedScenariosOf(target.onRequest);
+  const all = [...scenarios, ...onRequest];
   const document = {
     properties,
     ...(notChecked.length > 0 && { notChecked }),
-    ...(scenarios.length > 0 && { scenarios: [...scenarios, ...onRequest] }),
-    ...(onRequest.length > 0 && { onRequest }),
+    ...(scenarios.length > 0 && { scenarios: all.map(({ name }) => name), scenarioIds: all.map(({ id }) => id) }),
+    ...(onRequest.length > 0 && { onRequest: onRequest.map(({ name }) => name) }),
   };
+  const width = Math.max(...all.map(({ id }) => id.length));
+  const linesOf = (some: typeof scenarios) => some.map(({ id, name }) => `${id.padEnd(width)}  ${name}`.trim());
   const scenarioList = [
-    ...(scenarios.length > 0 ? [listText('fixed scenarios:', scenarios)] : []),
-    ...(onRequest.length > 0 ? [listText('fixed scenarios that run only with --scenario:', onRequest)] : []),
+    ...(scenarios.length > 0 ? [listText('fixed scenarios:', linesOf(scenarios))] : []),
+    ...(onRequest.length > 0 ? [listText('fixed scenarios that run only with --scenario:', linesOf(onRequest))] : []),
   ];
   print(context, format, document, () => [alignedTable(['property', 'promise'], rows), ...scenarioList].join('\n\n'));
   return exits.conforms;

@@ -62,6 +62,13 @@ export interface Checked<F> {
   readonly counts?: Readonly<Record<string, number>>;
 }
 
+/** A case that is written out. Its name is a title for people; a target whose cases can be selected gives them ids too. */
+interface FixedCase<Case> {
+  readonly id?: string;
+  readonly name: string;
+  readonly scenario: Case;
+}
+
 /** A situation in which a promise is put to the test. Its properties pass only if a fixed case has shown it. */
 export interface Goal<Case> {
   /** Completes "no run has shown that ...". */
@@ -81,7 +88,7 @@ export interface Goal<Case> {
   /** Goals of one family have alike alternatives. The alternative that has worked for one is tried first for the others. */
   readonly family?: string;
   /** Tried in their order until one shows the situation. Goals that name the same case share its runs. */
-  readonly cases: readonly { readonly name: string; readonly scenario: Case }[];
+  readonly cases: readonly FixedCase<Case>[];
   /** Why this target cannot run them. */
   readonly obstacle?: string | undefined;
 }

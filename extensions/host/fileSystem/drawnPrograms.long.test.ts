@@ -141,7 +141,7 @@ describe.each(['ext4', 'XFS'])('%s', (name) => {
       const crash = { after: operations.length, loss: { rule: 'everything' } } as const;
       const from = operations.findIndex((each, index) => isMetadata(each) && !model.survives(index, 0, crash));
       const first = operations[from];
-      if (first === undefined || !fileSystemsOf(model, crash).includes(name)) return [];
+      if (first === undefined || !fileSystemsOf(model, crash).some((each) => each === name)) return [];
       // An overwrite and `fsync` commit nothing only within one tick of the clock, which no test can be sure to hit.
       const written = operations
         .slice(from)

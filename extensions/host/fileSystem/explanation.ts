@@ -3,9 +3,12 @@
  * and on which file systems that can happen.
  */
 
-import { isMetadata } from './journal.ts';
+import { isMetadata, type Journal } from './journal.ts';
 import type { Crash, DiskModel, Loss } from './model.ts';
 import { type Operation, PAGE } from './recording.ts';
+
+/** A real file system, or one that does no more than POSIX demands. */
+export type FileSystem = Journal | 'btrfs' | 'strict POSIX';
 
 /** What a finding says of its crash. */
 export interface Explanation {
@@ -13,6 +16,9 @@ export interface Explanation {
   readonly text: string;
   /** The rule of the model that allows it, with the file systems that follow the rule. */
   readonly rule: string;
+  /** The same for code, which must not depend on the wording. */
+  readonly ruleId: Loss['rule'];
+  readonly fileSystems: readonly FileSystem[];
   /** The operations around the crash, one to a line, each with its fate. */
   readonly operations: readonly string[];
 }
@@ -76,16 +82,16 @@ function writebackClause({ recording }: DiskModel, crash: Crash, lost: ReadonlyS
 }
 
 /** The file systems on which a loss can happen. */
-export function fileSystemsOf(model: DiskModel, crash: Crash): string {
+export function fileSystemsOf(model: DiskModel, crash: Crash): readonly FileSystem[] {
   const { rule } = crash.loss;
-  if (rule === 'nothing') return 'any file system';
-  if (rule === 'zeros') return 'ext4';
-  if (model.rules === 'posix') return 'strict POSIX';
+  if (rule === 'nothing') return ['ext4', 'XFS', 'btrfs'];
+  if (rule === 'zeros') return ['ext4'];
+  if (model.rules === 'posix') return ['strict POSIX'];
   const change = passedOver(model, crash);
-  if (change !== undefined) return model.journalsWithout(change, crash).join(' and ');
+  if (change !== undefined) return model.journalsWithout(change, crash);
   // ext4 and btrfs write a file's data before they commit such a rename.
-  if (isReplacedWithoutData(model, crash)) return 'XFS';
-  return ['all names', 'torn write', 'old length'].includes(rule) ? 'ext4 and XFS' : 'ext4, XFS and btrfs';
+  if (isReplacedWithoutData(model, crash)) return ['XFS'];
+  return ['all names', 'torn write', 'old length'].includes(rule) ? ['ext4', 'XFS'] : ['ext4', 'XFS', 'btrfs'];
 }
 
 function listOfPaths(operations: readonly Operation[]): string {
@@ -178,9 +184,13 @@ export function explain(model: DiskModel, crash: Crash, answers: readonly Answer
   const last = done.findLast(({ kind }) => kind !== 'sync');
   const what = crash.loss.rule === 'nothing' ? 'killed' : 'power lost';
   const when = last === undefined ? 'before the first change of a file' : `after ${last.text}`;
+  const fileSystems = fileSystemsOf(model, crash);
+  const where = crash.loss.rule === 'nothing' ? 'any file system' : new Intl.ListFormat('en-GB').format(fileSystems);
   return {
     text: `${what} ${when}${unsafePart(crash.loss, lost, last)}`,
-    rule: `${fileSystemsOf(model, crash)}: ${ruleOf(model, crash)}${writebackClause(model, crash, new Set(lost))}`,
+    rule: `${where}: ${ruleOf(model, crash)}${writebackClause(model, crash, new Set(lost))}`,
+    ruleId: crash.loss.rule,
+    fileSystems,
     operations: operationsAround(model, crash, answers),
   };
 }

@@ -127,7 +127,7 @@ describe.each(['ext4', 'XFS', 'btrfs'])('%s', (name) => {
     for (const { model, kept, rule, leaves, run } of powerLoss(kind, cases, commits)) {
       const leavesThat = (crash: Crash) => isDeepStrictEqual(sketchOf(model.imageAfter(crash)), leaves);
       const state = crashStates(model).all.findLast((each) => each.loss.rule === rule && leavesThat(each));
-      const isNamed = fileSystemsOf(model, state ?? expect.unreachable(run)).includes(name);
+      const isNamed = fileSystemsOf(model, state ?? expect.unreachable(run)).some((each) => each === name);
       if (isNamed) expect(kept, run).toEqual(leaves);
       else if (rule === 'all data') expect(kept, run).not.toEqual(leaves);
     }

@@ -5,6 +5,7 @@
 
 import type { Violation } from '../history/checker.ts';
 import type { FixedGoal, Step } from '../scenarios/check.ts';
+import { fixedScenario } from '../scenarios/fixedScenario.ts';
 import { changesWith, type DataTrait, dataTraits, fixedChanges, withoutSorts } from './data.ts';
 import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
@@ -54,7 +55,9 @@ export const situations = {
 type Goal = FixedGoal<Backups, BackupStep>;
 
 const backup = { do: 'backup' } as const;
-const only = (name: string, ...steps: readonly BackupStep[]): Goal['scenarios'] => [{ name, steps }];
+const only = (id: string, name: string, ...steps: readonly BackupStep[]): Goal['scenarios'] => [
+  fixedScenario(id, name, steps),
+];
 
 /** What a bad source or a bad disk can break. */
 const ofSnapshots = ['SN-2', 'SN-25', 'SP-3'];
@@ -90,7 +93,12 @@ function firstTries(): readonly Goal[] {
     const step = { do: 'once', fault } as const;
     const ofFault = sourceFaults.find((each) => each === fault);
     const situation = ofFault ? situations[ofFault] : situations.met(fault);
-    return { properties: ofSnapshots, situation, isOptional: true, scenarios: only(describeStep(step), step) };
+    return {
+      properties: ofSnapshots,
+      situation,
+      isOptional: true,
+      scenarios: only(`once-${fault}`, describeStep(step), step),
+    };
   });
 }
 
@@ -119,34 +127,36 @@ function completeness(driver: Backups): readonly Goal[] {
   const { keepsAll, horizonDays, outageRuns } = new Retention(driver);
   // A job that keeps a fixed number of backups has no chains. Any other may make a full backup once a week.
   const chain = keepsAll || horizonDays > 0 ? 7 : Math.min(7, keepAtMost - keep + 1);
-  const goal = (name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
+  const goal = (id: string, name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
     properties: step.do === 'changeData' ? ofSnapshots : ['SN-2', 'SP-3'],
     situation: situations[step.do],
-    scenarios: only(name, step),
+    scenarios: only(id, name, step),
   });
   const ofTraits = dataTraits.flatMap((trait) => {
     const nights = withoutSorts(changesWith(trait, source, Math.min(outageRuns, NIGHTS)), driver.without);
-    return nights.flat().length === 0 ? [] : goal(traitScenarios[trait], { do: 'changeData', nights });
+    return nights.flat().length === 0 ? [] : goal(`data-${trait}`, traitScenarios[trait], { do: 'changeData', nights });
   });
-  const ordinary = only('a few ordinary nights', ordinaryNights(ORDINARY_NIGHTS));
+  const ordinary = only('ordinary-nights', 'a few ordinary nights', ordinaryNights(ORDINARY_NIGHTS));
   return [
     { properties: ofSnapshots, situation: situations.ordinary, isOptional: true, scenarios: ordinary },
-    goal('the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
+    goal('data-varied', 'the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
     ...ofTraits,
-    ...(hasSample ? [goal('the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })] : []),
-    goal('the machine is lost', { do: 'loseMachine' }),
+    ...(hasSample
+      ? [goal('data-sample', 'the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })]
+      : []),
+    goal('lost-machine', 'the machine is lost', { do: 'loseMachine' }),
   ];
 }
 
 function withoutFaults(driver: Backups): readonly Goal[] {
   const { horizonDays, isTiered } = new Retention(driver);
-  const rotation = only('a rotation', backup);
+  const rotation = only('rotation', 'a rotation', backup);
   const nights = {
     properties: ['SN-1', 'SN-2'],
     isOptional: true,
-    scenarios: only('night after night', { do: 'nights', until: 3 }),
+    scenarios: only('nights', 'night after night', { do: 'nights', until: 3 }),
   };
-  const calendar = only('weeks and months pass', { do: 'calendar' });
+  const calendar = only('calendar', 'weeks and months pass', { do: 'calendar' });
   const hasCalendar = isTiered && daysToExpiry(driver) > 0;
   return [
     { properties: ['SN-1', 'SP-3'], situation: situations.rotation, scenarios: rotation },
@@ -172,7 +182,7 @@ function outage(driver: Backups): Goal {
     properties: ['SN-1', 'SN-2', ...(driver.backup ? ['SN-25'] : [])],
     situation: situations.put,
     proof: [...(driver.backup ? [situations.outage] : []), ...(daysToExpiry(driver) > 0 ? [situations.expiry] : [])],
-    scenarios: only('uploads are denied', { do: 'deny', request: 'put' }, { ...backup, times }),
+    scenarios: only('denied-uploads', 'uploads are denied', { do: 'deny', request: 'put' }, { ...backup, times }),
   };
 }
 
@@ -180,24 +190,24 @@ function outage(driver: Backups): Goal {
 function deniedDeletions(driver: Backups): readonly Goal[] {
   if (driver.keepsAll || (driver.notPromised?.['SN-4'] && driver.notPromised['SN-5'] && isIntercepted(driver)))
     return [];
-  const goal = (name: string, fault: BackupStep, times = 1): Goal => ({
+  const goal = (id: string, name: string, fault: BackupStep, times = 1): Goal => ({
     properties: ['SN-5', 'SP-3'],
     situation: situations.delete,
     isOptional: isIntercepted(driver),
     // A job that does not clean up in every run meets the fault only in the longer scenario.
     scenarios: [
-      ...only(name, fault, { ...backup, times }),
-      ...only(`${name}, with five runs`, fault, { ...backup, times: 5 }),
+      ...only(id, name, fault, { ...backup, times }),
+      ...only(`${id}-five-runs`, `${name}, with five runs`, fault, { ...backup, times: 5 }),
     ],
   });
   const some = { do: 'denySome', request: 'delete' } as const;
-  const all = goal('deletions are denied', { do: 'deny', request: 'delete' });
+  const all = goal('denied-deletions', 'deletions are denied', { do: 'deny', request: 'delete' });
   // The sweeps of a job file do the rest, and fail a part of a batch only if the job sends one.
   if (driver.faults) return [all];
   return [
     all,
-    goal('one deletion is denied', { ...some, after: 0, count: 1 }),
-    goal('a deletion breaks off', { ...some, after: 1 }, 2),
+    goal('denied-deletion', 'one deletion is denied', { ...some, after: 0, count: 1 }),
+    goal('broken-deletion', 'a deletion breaks off', { ...some, after: 1 }, 2),
   ];
 }
 
@@ -209,12 +219,12 @@ function surroundings(driver: Backups): readonly Goal[] {
     situation: situations.faced(fault),
     proof: [situations[fault]],
     ...(driver.unpromised?.includes(fault) && { isOptional: true }),
-    scenarios: only(sourceScenarios[fault], step),
+    scenarios: only(`source-${fault}`, sourceScenarios[fault], step),
   });
-  const fullTemp = (name: string, bytes: number): Goal => ({
+  const fullTemp = (id: string, name: string, bytes: number): Goal => ({
     properties: ofSnapshots,
     situation: situations.fillTemp,
-    scenarios: only(name, { do: 'fillTemp', bytes }),
+    scenarios: only(id, name, { do: 'fillTemp', bytes }),
   });
   return [
     ...(['unreadable', 'unreadable-folder', 'dying', 'changing', 'linked-source'] as const).map((fault) =>
@@ -223,51 +233,58 @@ function surroundings(driver: Backups): readonly Goal[] {
     ...(['missing', 'unreachable', 'empty'] as const).map((fault) =>
       ofSource(fault, { do: 'breakSource', fault, times: outageRuns }),
     ),
-    fullTemp('temporary files run out of room', 4096),
-    fullTemp('temporary files have no room', 0),
+    fullTemp('temp-small', 'temporary files run out of room', 4096),
+    fullTemp('temp-full', 'temporary files have no room', 0),
     {
       properties: ['SN-2', 'SP-3'],
       situation: situations.restoreLate,
-      scenarios: only('a restore comes months late', { do: 'restoreLate' }),
+      scenarios: only('late-restore', 'a restore comes months late', { do: 'restoreLate' }),
     },
     {
       properties: ['SP-3'],
       situation: situations.restore,
-      scenarios: only(describeStep({ do: 'sweepRestore' }), { do: 'sweepRestore' }),
+      scenarios: only('sweep-restore', describeStep({ do: 'sweepRestore' }), { do: 'sweepRestore' }),
     },
     {
       properties: ['SN-2', 'SP-3'],
       situation: situations.pages,
       isOptional: true,
-      scenarios: only('listings come in short pages', { do: 'shortPages' }),
+      scenarios: only('short-pages', 'listings come in short pages', { do: 'shortPages' }),
     },
     {
       properties: ['SP-10'],
       situation: situations.neighbour,
       isOptional: true,
-      scenarios: only('a neighbour has a similar prefix', { do: 'neighbour' }, { ...backup, times: outageRuns }),
+      scenarios: only(
+        'neighbour',
+        'a neighbour has a similar prefix',
+        { do: 'neighbour' },
+        { ...backup, times: outageRuns },
+      ),
     },
   ];
 }
 
 function sweeps(driver: Backups): readonly Goal[] {
-  const sweep = (fault: string, step: BackupStep, isOptional: boolean): Goal => ({
+  const sweep = (id: string, fault: string, step: BackupStep, isOptional: boolean): Goal => ({
     properties: ['SN-1', 'SN-2', 'SN-5', 'SP-3', ...(driver.backup ? ['SN-25'] : [])],
     situation: situations.swept(fault),
     isOptional,
     ...(fault === 'refuse' && !driver.storesFiles && { proof: [situations.multipart] }),
-    scenarios: only(describeStep(step), step),
+    scenarios: only(`sweep-${id}`, describeStep(step), step),
   });
   if (!isIntercepted(driver))
-    return storeRequests.map((request) => sweep(`deny ${request}`, { do: 'sweepObjects', request }, true));
+    return storeRequests.map((request) =>
+      sweep(`deny-${request}`, `deny ${request}`, { do: 'sweepObjects', request }, true),
+    );
   // Only a run shows whether the job of a driver is a process that the kit can reach.
   const isOptional = (fault: RequestFault): boolean => (fault === 'kill' || fault === 'overlap') && !driver.killRun;
   const ofJobFiles = [
-    sweep('kill', { do: 'sweep', fault: 'kill', times: 2 }, true),
-    sweep('overlap', { do: 'sweep', fault: 'overlap', of: 'programs' }, true),
+    sweep('kill-twice', 'kill', { do: 'sweep', fault: 'kill', times: 2 }, true),
+    sweep('overlap-programs', 'overlap', { do: 'sweep', fault: 'overlap', of: 'programs' }, true),
   ];
   return [
-    ...sweptFaults.map((fault) => sweep(fault, { do: 'sweep', fault }, isOptional(fault))),
+    ...sweptFaults.map((fault) => sweep(fault, fault, { do: 'sweep', fault }, isOptional(fault))),
     ...(driver.killRun ? ofJobFiles : []),
   ];
 }

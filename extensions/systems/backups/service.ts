@@ -4,6 +4,7 @@
  */
 
 import type { FixedGoal } from '../scenarios/check.ts';
+import { fixedScenario } from '../scenarios/fixedScenario.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { checks, nightsLost } from './checks/index.ts';
 import { lastDay } from './checks/lastDay.ts';
@@ -19,59 +20,72 @@ type Goal = FixedGoal<Backups, BackupStep>;
 /** The properties that are checked. Clean-up needs a moved clock, and neighbours need a watched store. */
 const PROMISES = ['SN-2', 'SN-25', 'SP-3', 'SN-1'];
 
-function goal(name: string, situation: string, step: BackupStep): Goal {
+function goal(id: string, name: string, situation: string, step: BackupStep): Goal {
   // Only a fault that interrupts the job is certain to be followed by a further run.
   const isInterrupted = step.do === 'interrupt' && step.fault !== 'full-disk';
-  const properties = PROMISES.filter((id) => id !== 'SN-1' || isInterrupted);
-  return { properties, situation, scenarios: [{ name, steps: [step] }] };
+  const properties = PROMISES.filter((promise) => promise !== 'SN-1' || isInterrupted);
+  return { properties, situation, scenarios: [fixedScenario(id, name, [step])] };
 }
 
 /** Whether `keepDays` promises more than `keep` does for a job that runs each night. */
 const keepsByAge = ({ keep, keepDays = 0 }: Backups): boolean => keepDays > keep;
 
 /** The first run shows that the job deletes by age at all. Its backup then gets old, while `keep` newer ones are made. */
-function lastDayGoal({ keep, keepDays = 0 }: Backups): Goal {
+function lastDayGoal({ keep, keepDays = 0 }: Pick<Backups, 'keep' | 'keepDays'>): Goal {
   const steps: readonly BackupStep[] = [
     { do: 'backup' },
     ...(keep > 1 ? [{ do: 'backup', times: keep - 1, days: 1 } as const] : []),
     { do: 'backup', days: keepDays - keep },
   ];
-  const scenarios = [{ name: 'a backup stays for keepDays', steps }];
+  const scenarios = [fixedScenario('backup-keep-days', 'a backup stays for keepDays', steps)];
   return { properties: ['SN-2'], situation: situations.lastDay, scenarios };
 }
 
-/** Each name has the word "backup", by which `--scenario` tells it from the scenarios of the database. */
-function goalsOf(driver: Backups): readonly Goal[] {
-  const times = new Retention(driver).outageRuns;
-  const all: readonly Goal[] = [
+/** @param times how many runs the outage of the database lasts. */
+function faultGoals(times: number): readonly Goal[] {
+  return [
     {
-      ...goal('a backup is taken under load, and the disk is lost', situations.changing, {
+      ...goal('backup-lost-disk', 'a backup is taken under load, and the disk is lost', situations.changing, {
         do: 'breakSource',
         fault: 'changing',
       }),
       tableRow: 0,
     },
-    goal('the database is down during a backup', situations.unreachable, {
+    goal('backup-database-down', 'the database is down during a backup', situations.unreachable, {
       do: 'breakSource',
       fault: 'unreachable',
       times,
     }),
-    goal('the database dies during a backup', situations.dying, { do: 'breakSource', fault: 'dying' }),
-    goal('the backup job is killed', situations.met('kill'), { do: 'interrupt', fault: 'kill', like: MIDDLE, at: 1 }),
-    goal("the backup's disk is full", situations.met('full-disk'), {
+    goal('backup-database-dies', 'the database dies during a backup', situations.dying, {
+      do: 'breakSource',
+      fault: 'dying',
+    }),
+    goal('backup-killed', 'the backup job is killed', situations.met('kill'), {
+      do: 'interrupt',
+      fault: 'kill',
+      like: MIDDLE,
+      at: 1,
+    }),
+    goal('backup-disk-full', "the backup's disk is full", situations.met('full-disk'), {
       do: 'interrupt',
       fault: 'full-disk',
       like: BEGINNING,
       at: 1,
     }),
-    goal('the power fails after a backup', situations.met('power'), {
+    goal('backup-power', 'the power fails after a backup', situations.met('power'), {
       do: 'interrupt',
       fault: 'power',
       like: END,
       at: 1,
     }),
-    ...(keepsByAge(driver) ? [lastDayGoal(driver)] : []),
   ];
+}
+
+/** Every scenario that some service can get, so that a selection is understood before any container starts. */
+export const serviceScenarios = [...faultGoals(1), lastDayGoal({ keep: 1 })].flatMap(({ scenarios }) => scenarios);
+
+function goalsOf(driver: Backups): readonly Goal[] {
+  const all = [...faultGoals(new Retention(driver).outageRuns), ...(keepsByAge(driver) ? [lastDayGoal(driver)] : [])];
   return all.filter(({ scenarios }) => scenarios.every(({ steps }) => steps.every((step) => isOffered(step, driver))));
 }
 

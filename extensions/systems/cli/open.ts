@@ -8,7 +8,7 @@ import type { OpenOptions } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
 import { type SearchedSystem, unopened } from '../runner/failedOpen.ts';
-import { openTarget } from '../runner/jointTarget.ts';
+import { openTarget } from '../runner/openTarget.ts';
 import { SelectionError } from '../runner/plan.ts';
 import { faults } from '../stores/faults/index.ts';
 import { type LoadedDriver, loadDriver } from './load.ts';

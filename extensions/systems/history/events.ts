@@ -30,6 +30,8 @@ export interface Opened {
   };
   /** The names of the fixed scenarios that the run has set out to play. The first released histories lack it. */
   readonly planned?: readonly string[];
+  /** Their ids, in the same order. Histories of the version 0.1.0 lack it. */
+  readonly plannedIds?: readonly string[];
   /** The run has checked both a store and its backup job, each in histories of its own. */
   readonly isJoint?: boolean;
   /** The size of the cluster, if `open` was given one. */

@@ -54,6 +54,7 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       settleMs: described("The deadline of a wait: the driver's, or twice that to confirm a failure.", decimal(0)),
       selection: optional('What the user has asked for.', selection),
       planned: optional('The fixed scenarios that the run has set out to play.', texts),
+      plannedIds: optional('Their ids, in the same order.', texts),
       isJoint: optional('The run has checked both a store and its backup job.', flag),
       nodes: optional('The size of the cluster, if `open` was given one.', between(1, 99)),
     },

@@ -68,7 +68,16 @@ test('a flaw of the backup decides the verdict of the run', { tags: 'long' }, as
   expect((await checkHistory(histories)).verdict).toBe('violates');
 });
 
-test('a selection of one part leaves the other out', async () => {
-  const { properties } = await searched(true, { scenarios: ['a backup is taken'] });
+test.for(['a backup is taken', 'the disk is lost', 'backup-lost-disk'])('"%s" leaves the store out', async (text) => {
+  const { properties, histories } = await searched(true, { scenarios: [text] });
   expect(properties.map(({ id }) => id)).toEqual(['SN-2', 'SP-3', 'SN-25']);
+  expect((await checkHistory(histories)).interrupted).toBeUndefined();
+});
+
+test('a part of a title selects from every part that has it', async () => {
+  const { goals } = await searched(false, { scenarios: ['under load'] });
+  expect(goals.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(['a backup is taken under load, and the disk is lost', 'all nodes crash under load']),
+  );
+  await expect(searched(false, { scenarios: ['database is down', 'no such'] })).rejects.toThrow('"no such"');
 });

@@ -1,47 +1,47 @@
 /**
- * Joins a store and its backup job into one target, so that they get one verdict and one report. Each part has its own
- * systems and histories, and a scenario goes to the part whose kind it names.
+ * Joins named parts, such as a store and its backup job, into one target, so that they get one verdict and one report.
+ * Each part has its own systems and histories, and a scenario goes to the part that plays its kind.
  */
 
 import * as fc from 'fast-check';
 import type { Checked } from '../../../engine/search/index.ts';
 import type { Shrinks } from '../../../properties/fastCheck.ts';
-import { serviceBackups } from '../backups/service.ts';
-import { HistoryFiles } from '../history/files.ts';
-import type { OpenSystem } from '../scenarios/driver.ts';
-import { propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
+import type { SystemScenario } from '../scenarios/kind.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import type { SearchedSystem } from './failedOpen.ts';
 import { ATTEMPTS, joinedScope, type SystemFailure, type SystemRun } from './outcome.ts';
-import type { Selection } from './plan.ts';
 import type { Playing } from './recordedSystem.ts';
-import { SystemTarget, type TargetOptions } from './target.ts';
+import type { SystemTarget } from './target.ts';
 
-const isOfBackups = ({ system }: SystemScenario): boolean => system === serviceBackups.name;
+/** A part of a joint target. Its name stands before its checks in `doctor`. */
+export interface TargetPart {
+  readonly name: string;
+  readonly target: SystemTarget;
+}
 
-/** Draws the scenarios of the store. A backup service has only fixed ones. */
+/** Draws the scenarios of the main part, since the others have only fixed ones. */
 class JointScenarios extends fc.Arbitrary<SystemScenario> {
   constructor(
-    private readonly store: SystemTarget,
-    private readonly backups: SystemTarget,
+    private readonly main: SystemTarget,
+    private readonly partFor: (scenario: SystemScenario) => SystemTarget,
   ) {
     super();
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {
-    return this.store.arbitrary.generate(random);
+    return this.main.arbitrary.generate(random);
   }
 
   override canShrinkWithoutContext(value: unknown): value is SystemScenario {
-    return this.store.arbitrary.canShrinkWithoutContext(value);
+    return this.main.arbitrary.canShrinkWithoutContext(value);
   }
 
   override shrink(scenario: SystemScenario): Shrinks<SystemScenario> {
-    return (isOfBackups(scenario) ? this.backups : this.store).arbitrary.shrink(scenario);
+    return this.partFor(scenario).arbitrary.shrink(scenario);
   }
 }
 
-/** A store and its backup job. The limits of the search are those of the store. */
+/** The limits of the search are those of the main part. The fixed scenarios of the further parts run first. */
 export class JointTarget implements SearchedSystem {
   readonly attempts = ATTEMPTS;
   readonly isUsuallyBrief = true;
@@ -69,22 +69,23 @@ export class JointTarget implements SearchedSystem {
   readonly #parts: readonly SystemTarget[];
 
   constructor(
-    private readonly store: SystemTarget,
-    private readonly backups: SystemTarget,
+    private readonly main: SystemTarget,
+    private readonly further: readonly TargetPart[],
   ) {
-    this.#parts = [store, backups];
-    this.usualShrink = store.usualShrink;
-    this.usualTimeMs = store.usualTimeMs;
-    this.usualAfterViolationMs = store.usualAfterViolationMs;
-    this.usualGeneratedShare = store.usualGeneratedShare;
-    this.onRequest = store.onRequest;
-    this.usualRuns = store.usualRuns;
-    if (store.source !== undefined) this.source = store.source;
-    this.lanes = store.lanes;
-    this.version = store.version;
-    this.arbitrary = new JointScenarios(store, backups);
+    const others = further.map(({ target }) => target);
+    this.#parts = [main, ...others];
+    this.usualShrink = main.usualShrink;
+    this.usualTimeMs = main.usualTimeMs;
+    this.usualAfterViolationMs = main.usualAfterViolationMs;
+    this.usualGeneratedShare = main.usualGeneratedShare;
+    this.onRequest = this.#parts.flatMap(({ onRequest }) => onRequest);
+    this.usualRuns = main.usualRuns;
+    if (main.source !== undefined) this.source = main.source;
+    this.lanes = main.lanes;
+    this.version = main.version;
+    this.arbitrary = new JointScenarios(main, (scenario) => this.#partFor(scenario));
     this.properties = this.#parts.flatMap(({ properties }) => properties);
-    this.goals = [...backups.goals, ...store.goals];
+    this.goals = [...others, main].flatMap(({ goals }) => goals);
     this.omitted = this.#parts.flatMap(({ omitted }) => omitted);
     const scope = joinedScope(this.#parts);
     this.notChecked = scope.notChecked;
@@ -96,16 +97,18 @@ export class JointTarget implements SearchedSystem {
   }
 
   get histories(): readonly string[] {
-    return this.store.histories;
+    return this.main.histories;
   }
 
   get checks() {
-    const ofBackups = this.backups.checks.map(({ name, needs, run }) => ({
-      name: `backup: ${name}`,
-      ...(needs !== undefined && { needs: `backup: ${needs}` }),
-      run,
-    }));
-    return [...this.store.checks, ...ofBackups];
+    const ofFurther = this.further.flatMap(({ name: part, target }) =>
+      target.checks.map(({ name, needs, run }) => ({
+        name: `${part}: ${name}`,
+        ...(needs !== undefined && { needs: `${part}: ${needs}` }),
+        run,
+      })),
+    );
+    return [...this.main.checks, ...ofFurther];
   }
 
   canRun(scenario: SystemScenario): boolean {
@@ -115,7 +118,7 @@ export class JointTarget implements SearchedSystem {
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
     const part = this.#partFor(scenario);
     // With one lane, a second open system may not fit beside the first, as with fixed subnets.
-    if (this.lanes === 1) await (part === this.store ? this.backups : this.store).finish();
+    if (this.lanes === 1) for (const other of this.#parts) if (other !== part) await other.finish();
     return part.run(scenario, options);
   }
 
@@ -149,52 +152,6 @@ export class JointTarget implements SearchedSystem {
   }
 
   #partFor(scenario: SystemScenario): SystemTarget {
-    return isOfBackups(scenario) ? this.backups : this.store;
+    return this.#parts.find((part) => part.plays(scenario)) ?? this.main;
   }
-}
-
-/** What a selection leaves of one part; undefined if it names only what belongs to the other. */
-function selectionFor(isBackups: boolean, { suites, properties, scenarios }: Selection): Selection | undefined {
-  const ids = propertiesOf(serviceBackups).map(({ id }) => id);
-  const own = {
-    suites: suites?.filter((suite) => (suite === serviceBackups.mainSubject) === isBackups),
-    properties: properties?.filter((id) => ids.includes(id) === isBackups),
-    scenarios: scenarios?.filter((text) => /backup/i.test(text) === isBackups),
-  };
-  const isLeftOut =
-    (suites?.length && !own.suites?.length) ||
-    (properties?.length && !own.properties?.length) ||
-    (scenarios?.length && !own.scenarios?.length);
-  return isLeftOut ? undefined : own;
-}
-
-/**
- * Opens a system, together with its backup job if it has one. Only the parts that the options select are opened.
- * @param cases those that will be replayed, if the target is opened for that.
- * @throws as `SystemTarget.open` does.
- */
-export async function openTarget(
-  open: (nodes?: number) => unknown,
-  openBackups: OpenSystem | undefined,
-  options: TargetOptions,
-  cases?: readonly unknown[],
-): Promise<SystemTarget | JointTarget> {
-  const isReplayed = (isBackups: boolean): boolean =>
-    !cases?.length || cases.some((each) => (Object(each).system === serviceBackups.name) === isBackups);
-  const ofStore = isReplayed(false) ? selectionFor(false, options) : undefined;
-  const ofBackups = isReplayed(true) ? selectionFor(true, options) : undefined;
-  if (openBackups === undefined || ofBackups === undefined) return SystemTarget.open(open, options);
-  const forBackups = { ...options, ...ofBackups, nemesis: undefined, firstSystems: 1 };
-  if (ofStore === undefined) return SystemTarget.open(openBackups, forBackups);
-  const files = new HistoryFiles(options);
-  const ofJob = SystemTarget.open(openBackups, { ...forBackups, files });
-  const { firstSystems = 1 } = options;
-  // Unless several systems are known to fit beside each other, the store waits for the backup job.
-  if (firstSystems === 1) await ofJob.then((backups) => (backups.lanes === 1 ? backups.finish() : undefined));
-  const forStore = { ...options, ...ofStore, files, firstSystems: Math.max(1, firstSystems - 1) };
-  const outcomes = await Promise.allSettled([ofJob, SystemTarget.open(open, forStore)]);
-  const [backups, store] = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value : []));
-  if (backups !== undefined && store !== undefined) return new JointTarget(store, backups);
-  await backups?.close();
-  throw outcomes.find((outcome) => outcome.status === 'rejected')?.reason;
 }

@@ -10,9 +10,10 @@ import { counted } from '../../../model/util/words.ts';
 import { nearMisses, validated } from '../drivers/validate.ts';
 import { failedMethods, membersIn } from '../drivers/wrappers.ts';
 import { adviceFor, hasFailed } from '../scenarios/advice.ts';
-import type { Exemption, SystemProperty } from '../scenarios/check.ts';
+import type { Exemption, Step, SystemProperty } from '../scenarios/check.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import { namesIn, offeredBy, strayName, unusedFaults } from '../scenarios/faultSelection.ts';
+import { type FixedScenario, namedBy } from '../scenarios/fixedScenario.ts';
 import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
 
 /** What the user asks for. Without any of it, everything that the driver's methods allow. */
@@ -21,8 +22,10 @@ export interface Selection {
   readonly suites?: readonly string[] | undefined;
   /** Ids, such as `DU-1`. */
   readonly properties?: readonly string[] | undefined;
-  /** Only the fixed scenarios whose names contain one of these texts run. Only their properties can pass, but any can fail. */
+  /** Ids or parts of titles. Only those fixed scenarios run. Only their properties can pass, but any can fail. */
   readonly scenarios?: readonly string[] | undefined;
+  /** Those of these texts that need not name a scenario here, since another part of the target has one. */
+  readonly foundElsewhere?: readonly string[] | undefined;
   /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
   readonly nemesis?: string | readonly string[] | undefined;
 }
@@ -52,6 +55,9 @@ export interface Plan {
 /** The selection names something that this kind of system does not have. */
 export class SelectionError extends RangeError {}
 
+/** All selected scenarios belong to other parts of the target. */
+export class NothingSelected extends SelectionError {}
+
 function selectedProperties(kind: AnyKind, { suites = [], properties = [] }: Selection): readonly SystemProperty[] {
   const expectAmong = (names: readonly string[], known: readonly string[]): void => {
     const stray = names.find((each) => !known.includes(each));
@@ -67,15 +73,21 @@ function selectedProperties(kind: AnyKind, { suites = [], properties = [] }: Sel
   return inSuites.filter(({ id }) => properties.length === 0 || properties.includes(id));
 }
 
-function selectedGoals(goals: readonly AnyGoal[], { scenarios: texts = [] }: Selection): readonly AnyGoal[] {
+function selectedGoals(goals: readonly AnyGoal[], selection: Selection, isStored: boolean): readonly AnyGoal[] {
+  const { scenarios: texts = [], foundElsewhere = [] } = selection;
   if (texts.length === 0) return goals;
-  const matching = ({ scenarios }: AnyGoal, some: readonly string[]) =>
-    scenarios.filter(({ name }) => some.some((text) => name.toLowerCase().includes(text.toLowerCase())));
-  const stray = texts.find((text) => goals.every((goal) => matching(goal, [text]).length === 0));
-  if (stray !== undefined) throw new SelectionError(`no fixed scenario has "${stray}" in its name; --list shows them`);
+  const all = goals.flatMap(({ scenarios }) => scenarios);
+  const ids = new Set(texts.flatMap((text) => namedBy(text, all).map(({ id }) => id)));
+  // A stored run may name a scenario that the kit no longer has.
+  if (!isStored) {
+    const stray = texts.find((text) => !foundElsewhere.includes(text) && namedBy(text, all).length === 0);
+    if (stray !== undefined)
+      throw new SelectionError(`no fixed scenario has "${stray}" as its id or in its title; --list shows them`);
+    if (ids.size === 0) throw new NothingSelected();
+  }
   // A scenario that was asked for is no extra.
   return goals
-    .map((goal) => ({ ...goal, scenarios: matching(goal, texts) }))
+    .map((goal) => ({ ...goal, scenarios: goal.scenarios.filter(({ id }) => ids.has(id)) }))
     .filter(({ scenarios }) => scenarios.length > 0)
     .map((goal) => (goal.isExtra ? { ...goal, isExtra: false, isOptional: true } : goal));
 }
@@ -164,7 +176,8 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
     ...(goal.isExtra && { isExtra: true }),
     ...(goal.tableRow !== undefined && { measureRank: goal.tableRow }),
     decides: goal.properties.filter((id) => plan.properties.some((each) => each.id === id)),
-    cases: goal.scenarios.map(({ name, steps }) => ({
+    cases: goal.scenarios.map(({ id, name, steps }) => ({
+      id,
       name,
       scenario: { system: kind.name, name, ...plan.scope, steps },
     })),
@@ -181,15 +194,15 @@ export function planFor(
   kind: AnyKind,
   driver: SystemDriver,
   selection: Selection,
-  wasPlanned?: (name: string) => boolean,
+  wasPlanned?: (scenario: FixedScenario<Step>) => boolean,
 ): Plan {
   const { offered, notTried } = faultsFor(kind, driver, selection);
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
   const offeredGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
   const isLeftOut = ({ isOnRequest, scenarios }: AnyGoal): boolean =>
-    isOnRequest === true && !selection.scenarios?.length && !scenarios.some(({ name }) => wasPlanned?.(name));
+    isOnRequest === true && !selection.scenarios?.length && !scenarios.some((each) => wasPlanned?.(each));
   const allGoals = offeredGoals.filter((goal) => !isLeftOut(goal));
-  const selected = selectedGoals(allGoals, selection);
+  const selected = selectedGoals(allGoals, selection, wasPlanned !== undefined);
   const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
   const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
@@ -207,16 +220,15 @@ export function planFor(
       properties.includes(each) || (!chosen.includes(each) && !exemptionOf(each, kind, offered, allGoals, isAskedFor)),
   );
   const scope = isAskedFor ? { only: listed.map(({ id }) => id) } : {};
-  const namesOf = (some: readonly AnyGoal[]) =>
-    new Set(some.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)));
-  const selectedNames = namesOf(goals);
-  const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ name }) => selectedNames.has(name)));
+  const idsOf = (some: readonly AnyGoal[]) => new Set(some.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)));
+  const selectedIds = idsOf(goals);
+  const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ id }) => selectedIds.has(id)));
   const searchGoals = (some: readonly AnyGoal[]) =>
     some
       .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
       .filter(({ decides }) => decides.length > 0);
   const onRequest = searchGoals(offeredGoals.filter(isLeftOut));
-  const others = namesOf(skipped).size + onRequest.length;
+  const others = idsOf(skipped).size + onRequest.length;
   return {
     offered,
     properties,

@@ -30,7 +30,7 @@ import { promisesIn } from './header.ts';
 import { ATTEMPTS, checkedRun, cutAt, joinedScope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { planFor } from './plan.ts';
 import { type OnRun, readHistory } from './readHistory.ts';
-import { wasPlanned } from './storedPlan.ts';
+import { StoredPlan } from './storedPlan.ts';
 
 type Finding = CaseFinding<SystemScenario, SystemFailure>;
 
@@ -55,6 +55,8 @@ class Recheck {
   readonly plan;
   readonly target;
   readonly #kind;
+  /** Today's titles of the fixed scenarios, by those in the histories. */
+  readonly #titles: ReadonlyMap<string | undefined, string>;
   readonly #result: CaseResult<SystemScenario, SystemFailure>;
   /** Each with the steps by which a search would confirm it. */
   readonly #found: (readonly [Finding, string])[] = [];
@@ -67,20 +69,24 @@ class Recheck {
   ) {
     const { kind, driver } = promisesIn(header);
     this.#kind = kind;
-    const today = planFor(kind, driver, header.selection ?? {}, (name) => wasPlanned(header, played, name));
+    const stored = new StoredPlan(header, played);
+    const today = planFor(kind, driver, stored.selection, (each) => stored.includes(each));
     // The checkers drop the violations of any other property, so it must not pass.
     const properties = today.properties.filter(({ id }) => header.checked.includes(id));
     const goals = today.goals.filter(
       ({ cases, obstacle, isOptional }) =>
-        obstacle !== undefined || cases.some(({ name }) => wasPlanned(header, played, name, isOptional)),
+        obstacle !== undefined || cases.some((each) => stored.includes(each, isOptional)),
     );
+    this.#titles = new Map(goals.flatMap(({ cases }) => cases.map((each) => [stored.titleOf(each), each.name])));
     this.plan = { ...today, properties, goals };
     this.target = { properties, ...scopeOf(kind, this.plan), version: driver.serverVersion, sizeOf };
     const pending = goals.map((goal) => pendingGoal(goal, 'these histories lack a fixed scenario that passes'));
     this.#result = { ...emptyResult(), goals: pending };
   }
 
-  add(scenario: SystemScenario, run: SystemRun): void {
+  add(stored: SystemScenario, run: SystemRun): void {
+    const name = stored.name && this.#titles.get(stored.name);
+    const scenario = { ...stored, ...(name && { name }) };
     const checked = checkedRun(this.#kind, this.plan, scenario, run);
     const { purpose = 'search', run: number = 0 } = run.account?.scenario ?? {};
     addSummaries(this.#result, checked);

@@ -20,7 +20,7 @@ export interface Recording {
   readonly files: HistoryFiles;
   readonly checked: readonly string[];
   /** What only the search knows of each header. */
-  readonly origin: Pick<Opened, 'selection' | 'planned' | 'isJoint'>;
+  readonly origin: Pick<Opened, 'selection' | 'planned' | 'plannedIds' | 'isJoint'>;
   /** Gets the methods that have answered on any system since its first scenario began. */
   readonly working: Set<string>;
   readonly onStep?: ((text: string) => void) | undefined;

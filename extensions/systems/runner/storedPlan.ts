@@ -1,10 +1,10 @@
 /**
- * Tells whether a stored run had planned a given fixed scenario, so that its histories are not judged by scenarios that
- * the kit has gained since. For histories that do not list their plan, it has the names of the first release's
- * scenarios.
+ * Finds today's fixed scenarios in a stored run, whose histories call them by the titles of their time. A run is judged
+ * only by the scenarios that it had planned, and not by those that the kit has gained since.
  */
 
 import type { Opened } from '../history/events.ts';
+import { releasedTitles } from './releasedTitles.ts';
 
 /** The fixed scenarios of the release whose histories do not list them yet. */
 const firstRelease = [
@@ -28,18 +28,42 @@ const firstRelease = [
 ];
 
 /** That release played this only as a required scenario of a store with failover. Others now get it for their table. */
-const LEADER_CRASHES = 'the leader crashes under load';
+const LEADER_CRASHES = 'crash-leader';
 
-/**
- * Whether the run of a history has set out to play a fixed scenario of today's plan.
- * @param played the names in all of its histories. The first release named its sweeps of a backup job in many ways.
- */
-export function wasPlanned(
-  { planned }: Opened,
-  played: ReadonlySet<string>,
-  name: string,
-  isOptional = false,
-): boolean {
-  const wasReleased = firstRelease.some((pattern) => pattern.test(name)) && !(name === LEADER_CRASHES && isOptional);
-  return planned?.includes(name) ?? (played.has(name) || wasReleased);
+/** A fixed scenario of today's plan. */
+interface Planned {
+  readonly id?: string;
+  readonly name: string;
+}
+
+/** The fixed scenarios of one stored run. */
+export class StoredPlan {
+  /** @param played the titles in all of its histories. The first release named its sweeps of a backup job in many ways. */
+  constructor(
+    private readonly header: Opened,
+    private readonly played: ReadonlySet<string>,
+  ) {}
+
+  /** What the user has selected. The ids of the plan stand in for parts of titles that have been reworded since. */
+  get selection(): NonNullable<Opened['selection']> {
+    const { selection = {}, planned = [...this.played], plannedIds } = this.header;
+    if (!selection.scenarios?.length) return selection;
+    const released = Object.entries(releasedTitles).flatMap(([id, title]) => (planned.includes(title) ? id : []));
+    return { ...selection, scenarios: plannedIds ?? [...selection.scenarios, ...released] };
+  }
+
+  /** The title under which the histories know a scenario, if they know it. */
+  titleOf({ id = '', name }: Planned): string | undefined {
+    const { planned, plannedIds } = this.header;
+    return plannedIds === undefined ? (releasedTitles[id] ?? name) : planned?.[plannedIds.indexOf(id)];
+  }
+
+  /** Whether the run has set out to play a scenario. */
+  includes(scenario: Planned, isOptional = false): boolean {
+    const title = this.titleOf(scenario);
+    if (title === undefined) return false;
+    const wasReleased = firstRelease.some((pattern) => pattern.test(title));
+    const wasRequired = wasReleased && !(scenario.id === LEADER_CRASHES && isOptional);
+    return this.header.planned?.includes(title) ?? (this.played.has(title) || wasRequired);
+  }
 }

@@ -82,11 +82,16 @@ function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
   const plan = planFor(kind, driver, options);
   const { seed, suites, properties, scenarios, nemesis } = options;
   const selection = { seed, suites, properties, scenarios, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
-  const planned = [...new Set(plan.goals.flatMap(({ cases }) => cases.map(({ name }) => name)))];
+  const titles = new Map(plan.goals.flatMap(({ cases }) => cases.map(({ id = '', name }) => [id, name] as const)));
   const recording: Recording = {
     files: options.files ?? new HistoryFiles(options),
     checked: plan.watched,
-    origin: { selection, planned, ...(options.files && { isJoint: true }) },
+    origin: {
+      selection,
+      planned: [...titles.values()],
+      plannedIds: [...titles.keys()],
+      ...(options.files && { isJoint: true }),
+    },
     working: new Set(),
     onStep: options.onStep,
     strays: [],
@@ -236,6 +241,11 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   get checks(): readonly Check[] {
     const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
     return doctorChecks({ kind: this.#kind, driver: this.#prepared.driver }, this.plan, play);
+  }
+
+  /** Whether a scenario is of this target's kind. */
+  plays({ system }: SystemScenario): boolean {
+    return plays(this.#kind, system);
   }
 
   canRun({ system, steps, earlier = [] }: SystemScenario): boolean {

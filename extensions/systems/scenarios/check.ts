@@ -5,6 +5,7 @@
 
 import type { SubjectName } from '../../../model/subjects.ts';
 import type { Checker } from '../history/checker.ts';
+import type { FixedScenario } from './fixedScenario.ts';
 
 /** Plain JSON. Shrinking drops steps, so a step that does not apply in the current state must do nothing. */
 export interface Step {
@@ -36,7 +37,7 @@ export interface FixedGoal<Driver, S extends Step> {
   /** Optional members of the driver. Without one of them the scenarios do not run, and the properties are not checked. */
   readonly needs?: readonly (keyof Driver & string)[];
   /** Alternatives, tried in order until one shows the situation. They should be short, since they are not shrunk. */
-  readonly scenarios: readonly { readonly name: string; readonly steps: readonly S[] }[];
+  readonly scenarios: readonly FixedScenario<S>[];
 }
 
 /** Why a property is left out for a driver. */

@@ -37,6 +37,7 @@ export function machineLossGoals(driver: Store, offered: readonly Fault[]): read
     : [stop('leader')];
   const failover = replicated.fixedLeader === undefined ? [write, awaitAnswer] : [];
   const scenarios = scenario(
+    'lost-leader-machine',
     "the leader's machine is lost",
     writers,
     ...outage,
@@ -53,7 +54,8 @@ function staleSuccessor(driver: Store): readonly StoreGoal[] {
   if (lostMs === 0 || replicationOf(driver).fixedLeader !== undefined || toleratedOutages(driver) === 0) return [];
   const behind = [stop('follower1'), write, wait(durations.table.beyondMs(lostMs))];
   const name = 'the leader crashes while a follower is behind by more than the budget';
-  const scenarios = scenario(name, writers, ...behind, stop('leader'), start('follower1'), write, awaitAnswer);
+  const failover = [stop('leader'), start('follower1'), write, awaitAnswer];
+  const scenarios = scenario('stale-successor', name, writers, ...behind, ...failover);
   return [{ properties: ['DU-1'], situation: situations.leaderCrashed, scenarios }];
 }
 
@@ -66,6 +68,7 @@ function beyondBudget({ name, reach, actions: [action] }: Fault, driver: Store):
   if (action.endedBy === undefined && !isShutdown) return [];
   const hit = stepsOf(action.name)(...(reach === 'all' ? rolesOf(driver) : ['leader']));
   const scenarios = scenario(
+    `${name}-beyond-budget`,
     `${name} after more writes than the budget covers`,
     writers,
     hit,

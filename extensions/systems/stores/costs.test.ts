@@ -211,13 +211,13 @@ describe('the scenarios of the table', () => {
     const [three, two] = [memoryCluster('machine faults'), memoryCluster('quorum of all')];
     const { quorum: _, leader: _leader, restoreQuorum: _restore, fullCopies: _copies, ...plain } = three;
     const measured = [three, two, plain].flatMap(goalsOf).filter(({ measureRank }) => measureRank !== undefined);
-    expect(new Set(measured.map(({ cases }) => cases[0]?.name))).toEqual(new Set(tableScenarios));
+    expect(new Set(measured.map(({ cases }) => cases[0]?.id))).toEqual(new Set(tableScenarios));
     expect(new Set(['crash', 'freeze', ...Object.keys(faultsInHelp)])).toEqual(new Set(faults.map(({ name }) => name)));
   });
 
   test('run first, and may use the time that shrinking would get', long, async () => {
     const result = await check(() => asynchronousStore(lossy), { timeLimitMs: 600_000 });
-    expect(namesIn(result).slice(0, 2)).toEqual(tableScenarios.slice(0, 2));
+    expect(namesIn(result).slice(0, 2)).toEqual(['the leader crashes under load', "the leader's machine is lost"]);
     expect(row(result, 'a follower crashed')?.[0]).toBe('none');
   });
 

@@ -28,17 +28,16 @@ function membershipGoals(driver: Store): readonly StoreGoal[] {
     extra({
       properties,
       situation: situations.left,
-      scenarios: scenario('a node joins, and another leaves', ...steps),
+      scenarios: scenario('join-and-leave', 'a node joins, and another leaves', ...steps),
     }),
   ];
 }
 
 /** On a store with a placement, each fault starts the load unless the scenario says otherwise. */
 function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
-  const scenarios = goal.scenarios.map(({ name, steps }) => ({
-    name,
-    steps: steps.includes(writers) ? steps : [stayIdle, ...steps],
-  }));
+  const scenarios = goal.scenarios.map((each) =>
+    each.steps.includes(writers) ? each : { ...each, steps: [stayIdle, ...each.steps] },
+  );
   return { ...goal, scenarios };
 }
 

@@ -9,7 +9,7 @@ import { asReplicated, asSharded } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import { stepsOf, thrice, wasInForce } from './goals/goals.ts';
-import { followersOf, heal, rolesOf, type StoreGoal, start, write, writers } from './goals/shorthands.ts';
+import { followersOf, heal, rolesOf, type StoreGoal, scenario, start, write, writers } from './goals/shorthands.ts';
 import type { NodeRef, StoreStep } from './goals/step.ts';
 import { isDynamic, isLeaderless, toleratedOutages } from './state/quorum.ts';
 
@@ -59,6 +59,7 @@ function stepsFor(fault: Fault, target: Target, driver: Replicated): readonly St
 function byTarget(faults: readonly Fault[], driver: Replicated): readonly StoreGoal[] {
   const goalFor = (fault: Fault, target: Target, isIdle: boolean): readonly StoreGoal[] => {
     const steps = stepsFor(fault, target, driver);
+    const id = `${fault.name}-${target}-thrice-${isIdle ? 'idle' : 'load'}`;
     const name = `${fault.name} of ${targets[target]}, ${isIdle ? 'idle' : 'under load'}`;
     const goal = {
       properties: [
@@ -72,7 +73,7 @@ function byTarget(faults: readonly Fault[], driver: Replicated): readonly StoreG
       ],
       situation: wasInForce(fault.name),
       isExtra: true,
-      scenarios: [{ name, steps: [isIdle ? write : writers, ...steps] }],
+      scenarios: scenario(id, name, isIdle ? write : writers, ...steps),
     };
     return steps.length === 0 ? [] : [goal];
   };
@@ -96,8 +97,8 @@ function spreading({ name, state, reach, actions: [action] }: Fault, driver: Sto
   const title = reach === 'all' ? `${name} spreads to all nodes` : `a node is ${state} three times`;
   const goal = { properties: ['DU-1', 'WQ-6', 'WQ-12', 'SC-24'], situation: wasInForce(name), isExtra: true };
   return [
-    { ...goal, scenarios: [{ name: `${title}, idle`, steps: [write, ...steps] }] },
-    { ...goal, scenarios: [{ name: `${title}, under load`, steps: [writers, ...steps] }] },
+    { ...goal, scenarios: scenario(`${name}-spreads-idle`, `${title}, idle`, write, ...steps) },
+    { ...goal, scenarios: scenario(`${name}-spreads-load`, `${title}, under load`, writers, ...steps) },
   ];
 }
 

@@ -50,12 +50,12 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const state = absences.get(name);
   if (state === undefined || action === undefined) return [];
   const hit = stepsOf(action.name);
-  const goal = (who: string, ...steps: readonly StoreStep[]): StoreGoal => ({
+  const goal = (target: string, who: string, ...steps: readonly StoreStep[]): StoreGoal => ({
     properties,
     situation: wasInForce(name),
     // The table's row on a follower comes from its long outage.
     ...(steps.includes(findWorstLoss) ? { isOptional: true } : { isExtra: true }),
-    scenarios: scenario(`${who} ${state} for long`, writers, ...steps),
+    scenarios: scenario(`${name}-${target}-long`, `${who} ${state} for long`, writers, ...steps),
   });
   const replicated = asReplicated(driver);
   const canServe = replicated === undefined || toleratedOutages(driver) > 0;
@@ -71,10 +71,11 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const leader = [hit('leader'), ...fewerWrites, ...(name === 'partition' ? [stop('leader'), write] : [])];
   const most = mostOf(driver);
   const areTooMany = reach === 'all' && most.length > (replicated ? toleratedOutages(driver) : 1);
+  const single = isLeaderless(driver) ? 'node' : 'follower';
   return [
-    ...(canServe ? [goal(isLeaderless(driver) ? 'a node is' : 'a follower is', ...one)] : []),
-    ...(canServe && replicated?.leader ? [goal('the leader is', ...leader)] : []),
-    ...(areTooMany ? [goal('too many nodes are', hit(...most), ...fewerWrites)] : []),
+    ...(canServe ? [goal(single, `a ${single} is`, ...one)] : []),
+    ...(canServe && replicated?.leader ? [goal('leader', 'the leader is', ...leader)] : []),
+    ...(areTooMany ? [goal('too-many', 'too many nodes are', hit(...most), ...fewerWrites)] : []),
   ];
 }
 
@@ -98,7 +99,7 @@ function copyGoals(driver: Replicated, offered: readonly Fault[]): readonly Stor
       situation: wasInForce('crash'),
       ...(driver.isReceivingCopy && { proof: [situations.hitDuringCopy] }),
       isExtra: true,
-      scenarios: scenario(`the ${who} of a copy fails`, ...steps),
+      scenarios: scenario(`copy-${who}-fails`, `the ${who} of a copy fails`, ...steps),
     };
   };
   // A store that cannot be told to discard its log may do so in a long outage.

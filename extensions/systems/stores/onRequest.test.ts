@@ -7,9 +7,9 @@ import type { Design } from '../testing/generated/design.ts';
 import { soundStore } from '../testing/generated/soundStore.ts';
 import { needlessWithDiskFaults, needlessWithoutDiskFaults } from './onRequest.ts';
 
-const NAME = 'crash of a follower, idle';
+const ID = 'crash-follower-thrice-idle';
 
-function planOf(change: Partial<Design>, selection: Selection = {}, wasPlanned?: (name: string) => boolean) {
+function planOf(change: Partial<Design>, selection: Selection = {}, wasPlanned?: (each: { id: string }) => boolean) {
   const store = soundStore({
     layout: 'failover',
     size: 3,
@@ -25,14 +25,14 @@ function planOf(change: Partial<Design>, selection: Selection = {}, wasPlanned?:
   });
   void store.close();
   const { goals, onRequest, notSelected } = planFor(validated(store).kind, store, selection, wasPlanned);
-  const namesOf = (some: typeof goals) => some.flatMap(({ cases }) => cases.map(({ name }) => name));
-  return { played: namesOf(goals), onRequest: namesOf(onRequest), notSelected };
+  const idsOf = (some: typeof goals) => some.flatMap(({ cases }) => cases.map(({ id = '' }) => id));
+  return { played: idsOf(goals), onRequest: idsOf(onRequest), notSelected };
 }
 
 test.for([
   [false, needlessWithDiskFaults],
   [true, needlessWithoutDiskFaults],
-] as const)('each listed name is a scenario that is left out (without faults of disks: %s)', ([lacks, names]) => {
+] as const)('each listed id is a scenario that is left out (without faults of disks: %s)', ([lacks, names]) => {
   const layouts = ['failover', 'leaderless', 'sharded'] as const;
   const plans = layouts.map((layout) => planOf({ layout, lacksDiskFaults: lacks }));
   expect(plans.flatMap(({ onRequest }) => onRequest)).toEqual(expect.arrayContaining([...names]));
@@ -41,8 +41,9 @@ test.for([
 });
 
 test('such a scenario runs when it is named, and a stored run that has planned it is judged by it', () => {
-  expect(planOf({}, { scenarios: [NAME] }).played).toEqual([NAME]);
-  expect(planOf({}, {}, (name) => name === NAME).played).toContain(NAME);
+  expect(planOf({}, { scenarios: [ID] }).played).toEqual([ID]);
+  expect(planOf({}, { scenarios: ['Crash of a follower, i'] }).played).toEqual([ID]);
+  expect(planOf({}, {}, ({ id }) => id === ID).played).toContain(ID);
 });
 
 test('the choice prefers the quicker of two scenarios, and keeps a slow one that alone catches a flaw', () => {

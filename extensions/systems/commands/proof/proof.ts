@@ -110,14 +110,14 @@ function writeScript(path: string, comment: readonly string[], parts: readonly s
 
 /** Undefined where the script has no means: it makes only ext4 and XFS, brings one crash about, and fails calls only while ids are written. */
 function realDiskSettings({
-  rule,
+  fileSystems,
   failedCall,
   isPowerLoss,
   isAfterRestart,
   search,
   symptom,
 }: FailedState): readonly string[] | undefined {
-  const fileSystem = /^(any|ext4)/.test(rule) ? 'ext4' : rule.startsWith('XFS') ? 'xfs' : undefined;
+  const fileSystem = fileSystems.find((name) => name === 'ext4' || name === 'XFS')?.toLowerCase();
   const ofCall = failedCall?.includes('sync(') ? 'failed-sync' : 'full-disk';
   if (fileSystem === undefined || (failedCall !== undefined && search === 'failed-compaction')) return undefined;
   if (isAfterRestart || symptom === 'unwritable' || symptom === 'stale') return undefined;

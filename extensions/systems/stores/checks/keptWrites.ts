@@ -33,26 +33,28 @@ import { durability } from './durability.ts';
 const properties = ['DU-1'];
 
 function startsAlone(stale: NodeRef, others: readonly NodeRef[]) {
-  return scenario(`${stale} starts alone`, writers, stop(stale), write, stop(...others), start(stale), patientRead);
+  const outage = [stop(stale), write, stop(...others), start(stale)];
+  return scenario(`stale-start-${stale}`, `${stale} starts alone`, writers, ...outage, patientRead);
 }
 
 /** The last resort for a node that starts slowly, and on which the client is stuck while it is frozen. */
 function startsAloneSlowly(stale: NodeRef, all: readonly NodeRef[], driver: Store): StoreGoal['scenarios'] {
   if (driver.readNode === undefined || driver.freeze === undefined) return [];
   const outage = [stop(stale), write, stop(...all.filter((each) => each !== stale)), start(stale)];
-  return scenario(`${stale} starts alone, and is given time`, ...outage, wait(driver.settleMs), patientRead);
+  const name = `${stale} starts alone, and is given time`;
+  return scenario(`stale-slow-start-${stale}`, name, ...outage, wait(driver.settleMs), patientRead);
 }
 
 /** Some nodes answer nobody until they have joined. The restart keeps the write out of the frozen node's sockets. */
 function resumesAlone(stale: NodeRef, others: readonly NodeRef[]) {
   const outage = [freeze(stale), restart(...others), write, stop(...others), resume(stale)];
-  return scenario(`${stale} resumes alone`, ...outage, patientRead);
+  return scenario(`stale-resume-${stale}`, `${stale} resumes alone`, ...outage, patientRead);
 }
 
 /** A dynamic quorum would not survive that restart. It evicts the frozen node, and sends it nothing more. */
 function resumesAfterEviction(stale: NodeRef, others: readonly NodeRef[]) {
   const outage = [freeze(stale), write, stop(...others), resume(stale)];
-  return scenario(`${stale} resumes after its eviction`, writers, ...outage, patientRead);
+  return scenario(`stale-evicted-${stale}`, `${stale} resumes after its eviction`, writers, ...outage, patientRead);
 }
 
 /** The ways to leave only a node that has missed writes. Without `readNode`, only a resumed node is known to be up. */
@@ -89,7 +91,13 @@ function staleReadGoals(driver: Store): readonly StoreGoal[] {
 /** A node that has missed writes may promote itself once the lease of the leader has run out. */
 function leftAlone(driver: Store): StoreGoal {
   const outage = [stop('follower1'), write, stop(...rolesOf(driver)), start('follower1'), awaitAnswer];
-  const scenarios = scenario('a follower that has missed writes is left alone', writers, ...outage, { do: 'read' });
+  const scenarios = scenario(
+    'stale-follower-alone',
+    'a follower that has missed writes is left alone',
+    writers,
+    ...outage,
+    { do: 'read' },
+  );
   return { properties, situation: situations.leaderCrashed, isOptional: true, scenarios };
 }
 
@@ -101,7 +109,7 @@ function withoutTheLeader(driver: Store): StoreGoal {
     situation: situations.failedOver,
     // After a crash of all, a dynamic quorum may wait for every member.
     isOptional: isDynamic(driver),
-    scenarios: scenario('only the followers return', writers, ...outage, write),
+    scenarios: scenario('crash-followers-return', 'only the followers return', writers, ...outage, write),
   };
 }
 
@@ -115,6 +123,7 @@ function onlyNewDisks(driver: Store): StoreGoal {
     situation: situations.leaderCrashed,
     isOptional: true,
     scenarios: scenario(
+      'only-new-disks',
       'disks are replaced in turn, and the last old one stops',
       write,
       ...replacements,

@@ -111,10 +111,27 @@ function wholenessGoals(driver: Store): readonly StoreGoal[] {
   const thrice = (action: string) => [1, 2, 3].flatMap(() => [transacting, stepsOf(action)(...all), heal]).slice(0, -1);
   const canCutPower = driver.cutPower && !driver.unavailable?.power && !driver.notPromised?.power;
   return [
-    { ...goal, scenarios: scenario('the leader crashes amid transactions', transacting, stop('leader'), write) },
-    extra({ ...further, scenarios: scenario('all nodes crash amid transactions', ...thrice('stop')) }),
+    {
+      ...goal,
+      scenarios: scenario(
+        'transactions-crash-leader',
+        'the leader crashes amid transactions',
+        transacting,
+        stop('leader'),
+        write,
+      ),
+    },
+    extra({
+      ...further,
+      scenarios: scenario('transactions-crash-all', 'all nodes crash amid transactions', ...thrice('stop')),
+    }),
     ...(canCutPower
-      ? [extra({ ...further, scenarios: scenario('all nodes lose power amid transactions', ...thrice('power')) })]
+      ? [
+          extra({
+            ...further,
+            scenarios: scenario('transactions-power-all', 'all nodes lose power amid transactions', ...thrice('power')),
+          }),
+        ]
       : []),
   ];
 }
@@ -124,9 +141,16 @@ function updateGoals(driver: Store): readonly StoreGoal[] {
   const goal = { properties: ['TX-2'], situation: situations.contended };
   const wait = hold(driver, durations.load.transactionsMs);
   const canFailOver = asReplicated(driver)?.fixedLeader === undefined && toleratedOutages(driver) > 0;
-  const failover = scenario('transactions contend during a failover', contending, stop('leader'), write, wait);
+  const failover = scenario(
+    'transactions-failover',
+    'transactions contend during a failover',
+    contending,
+    stop('leader'),
+    write,
+    wait,
+  );
   return [
-    { ...goal, scenarios: scenario('transactions contend for rows', contending, wait) },
+    { ...goal, scenarios: scenario('transactions-contend', 'transactions contend for rows', contending, wait) },
     ...(canFailOver && !mayLose(driver.budget) ? [extra({ ...goal, scenarios: failover })] : []),
   ];
 }

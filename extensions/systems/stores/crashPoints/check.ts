@@ -72,7 +72,7 @@ function consequenceOf({ is, node, items = [], text }: Outcome): string {
 }
 
 /** What a program usually has to do differently. */
-function repairOf({ outcome, hasFailedCall, isAfterRestart, isKill, rule = '' }: Trial): string {
+function repairOf({ outcome, hasFailedCall, isAfterRestart, isKill, rule, ruleId }: Trial): string {
   const { is, items = [] } = outcome;
   if (hasFailedCall)
     return 'treat a failed write or sync as fatal: report it, and take no further write until the files have been recovered';
@@ -85,9 +85,11 @@ function repairOf({ outcome, hasFailedCall, isAfterRestart, isKill, rule = '' }:
   if (isOutage(outcome))
     return 'let the recovery discard what was never synced, such as the torn end of a log; or sync new data before anything refers to it';
   if (is !== 'lost') return 'give each record a checksum, and let the recovery discard those that fail it';
-  if (rule.startsWith('any file system') && items.some(isDeletion))
+  // Histories of the version 0.1.0 have no id of the rule, but only its wording of that time.
+  const hasKeptFiles = ruleId === undefined ? rule?.startsWith('any file system') : ruleId === 'nothing';
+  if (hasKeptFiles && items.some(isDeletion))
     return 'keep a deletion for as long as any file has an older value of its key, also through a compaction';
-  return rule.startsWith('any file system')
+  return hasKeptFiles
     ? 'write the data to its file before it is acknowledged, and never overwrite its only copy'
     : 'before a write is acknowledged, sync its data, and the folder of each file that was created, linked or renamed for it';
 }

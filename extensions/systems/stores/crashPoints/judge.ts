@@ -17,6 +17,7 @@ import { scratchBeside } from '../../../../fixtures/files.ts';
 import { formOfText } from '../../../../model/util/sampling.ts';
 import { statesFolder } from '../../../../reports/cases/histories.ts';
 import { durations } from '../../../host/durations.ts';
+import type { Explanation } from '../../../host/fileSystem/explanation.ts';
 import { overloadOfMachine } from '../../history/pace.ts';
 import type { Built, StateChoice } from '../driver/crashPoints.ts';
 import { asReplicated } from '../driver/design.ts';
@@ -328,18 +329,18 @@ export class Judge {
 
   async #explain({ choice, outcome }: Tried) {
     const refusing: [string] | [] = outcome.is === 'refused' && outcome.node !== undefined ? [outcome.node] : [];
-    const { text, rule, operations } = await this.stage.servers.ask('explain', choice, ...refusing);
+    const { text, rule, ...explanation } = await this.stage.servers.ask('explain', choice, ...refusing);
     const [failure] = this.recorded.failures;
     const restart = this.earlierCrash && `${this.earlierCrash.text}; the store was started again to take writes`;
     const earlier = restart ?? failure;
     return {
       crash: earlier === undefined || text.includes(earlier) ? text : `${earlier}; later, ${text}`,
       rule: this.#mappings === undefined ? rule : `${rule}; ${this.#mappings}`,
-      operations,
+      ...explanation,
     };
   }
 
-  #failureOf({ built, owed, outcome, hasFailedCall }: Tried): Omit<FailedState, 'crash' | 'rule' | 'operations'> {
+  #failureOf({ built, owed, outcome, hasFailedCall }: Tried): Omit<FailedState, 'crash' | keyof Explanation> {
     const { is, items = [] } = outcome;
     return {
       search: this.options.search,

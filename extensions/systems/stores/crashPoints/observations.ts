@@ -78,6 +78,8 @@ export interface Trial {
   /** The others are only in a trial that has failed. */
   readonly crash?: string;
   readonly rule?: string;
+  readonly ruleId?: string;
+  readonly fileSystems?: readonly string[];
   readonly operations?: readonly string[];
   /** Where the state is kept. */
   readonly folder?: string;
@@ -102,6 +104,8 @@ const trial = open<Trial>({
   }),
   crash: optional(words),
   rule: optional(words),
+  ruleId: optional(words),
+  fileSystems: optional(texts),
   operations: optional(texts),
   folder: optional(words),
   pick: optional(natural),

@@ -314,7 +314,7 @@ class CrashPointService implements CrashPointCalls {
       focus;
     const model = disks[told]?.model;
     if (model === undefined) throw new RangeError('nothing was recorded');
-    const { text, rule, operations } = explain(model, crashes[told] ?? NO_CRASH, ending.acknowledged);
+    const { text, operations, ...rule } = explain(model, crashes[told] ?? NO_CRASH, ending.acknowledged);
     const killed = told === focus || !hasLoss(focus) ? 'were killed' : 'were killed or lost power';
     const fate = others === 'killed' ? killed : 'lost power';
     const aftermath = withoutLeader ? `, and ${ending.leader} stayed down` : '';
@@ -322,7 +322,7 @@ class CrashPointService implements CrashPointCalls {
     const isOnOnePath = found !== undefined && after === undefined && hasFailure(told);
     return {
       text: `${this.#on(this.#tracer.names[told] ?? '', text)}${beside}`,
-      rule,
+      ...rule,
       operations: isOnOnePath ? ['-- only the calls on one file were recorded --', ...operations] : operations,
     };
   }

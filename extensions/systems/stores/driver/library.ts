@@ -6,6 +6,7 @@ export interface FailedState {
   readonly crash: string;
   /** The file systems on which that can happen, and why. */
   readonly rule: string;
+  readonly fileSystems: readonly string[];
   readonly operations: readonly string[];
   /** The search that has found it, such as `first-start`. */
   readonly search: string;

@@ -82,10 +82,38 @@ export const corruption: Fault = {
   goals(driver) {
     if (!canLoseDisk(driver)) return [];
     return [
-      survives(name, 'a bit flips in a file of one node', writers, damaged({ how: 'flip', pick: 5000 }, 'follower1')),
-      survives(name, 'a file of one node is truncated', write, damaged({ how: 'truncate', pick: 5000 }, 'follower1')),
-      extra(survives(name, 'files are damaged three times, idle', write, ...damagedThrice('follower1'))),
-      extra(survives(name, 'files are damaged three times, under load', writers, ...damagedThrice('follower1'))),
+      survives(
+        name,
+        'corruption-flip',
+        'a bit flips in a file of one node',
+        writers,
+        damaged({ how: 'flip', pick: 5000 }, 'follower1'),
+      ),
+      survives(
+        name,
+        'corruption-truncate',
+        'a file of one node is truncated',
+        write,
+        damaged({ how: 'truncate', pick: 5000 }, 'follower1'),
+      ),
+      extra(
+        survives(
+          name,
+          'corruption-thrice-idle',
+          'files are damaged three times, idle',
+          write,
+          ...damagedThrice('follower1'),
+        ),
+      ),
+      extra(
+        survives(
+          name,
+          'corruption-thrice-load',
+          'files are damaged three times, under load',
+          writers,
+          ...damagedThrice('follower1'),
+        ),
+      ),
     ];
   },
 };

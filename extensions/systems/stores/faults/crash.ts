@@ -46,11 +46,13 @@ export const crash: Fault = {
     const all = stop(...rolesOf(driver));
     const goal = { properties: ['DU-1', 'WQ-12'], situation: situations.crashedAfterWrite };
     return [
-      { ...goal, scenarios: scenario('all nodes crash under load', writers, all, findWorstLoss) },
+      { ...goal, scenarios: scenario('crash-all', 'all nodes crash under load', writers, all, findWorstLoss) },
       // One crash may come just after a periodic flush. The read shows whether the nodes are down.
       {
         ...goal,
-        scenarios: scenario('all nodes crash three times', writers, all, heal, all, heal, all, { do: 'read' }),
+        scenarios: scenario('crash-all-thrice', 'all nodes crash three times', writers, all, heal, all, heal, all, {
+          do: 'read',
+        }),
       },
     ];
   },

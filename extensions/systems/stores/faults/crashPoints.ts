@@ -8,6 +8,7 @@ import * as fc from 'fast-check';
 import { between, flag, oneOf, optional, text } from '../../../../model/util/schema.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
+import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import { propertiesOfSearch, wasSearched } from '../crashPoints/check.ts';
 import { isThorough, promisesPower, restartsUnaided } from '../crashPoints/design.ts';
 import { failsCalls, isRequired, type Search, searches } from '../crashPoints/observations.ts';
@@ -102,7 +103,7 @@ function goalOf(during: Search): FixedGoal<Store, CrashPointsStep> {
     properties: propertiesOfSearch(during),
     situation: wasSearched(during),
     isOptional,
-    scenarios: [{ name: `crash points: ${during}`, steps: [step] }],
+    scenarios: [fixedScenario(`crash-points-${during.replaceAll(' ', '-')}`, `crash points: ${during}`, [step])],
   };
 }
 

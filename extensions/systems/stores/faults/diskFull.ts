@@ -117,8 +117,20 @@ function withoutTheOthers(driver: Store): readonly StoreGoal[] {
   const most = roles.slice(0, roles.length - toleratedOutages(driver));
   const steps = [full(...most), write, stop(...roles.slice(most.length)), stepsOf('make-room')(...most), write];
   return [
-    { ...survives(name, 'only nodes whose disks were full go on, idle', write, ...steps), isExtra: true },
-    { ...survives(name, 'only nodes whose disks were full go on, under load', writers, ...steps), isExtra: true },
+    {
+      ...survives(name, 'disk-full-survivors-idle', 'only nodes whose disks were full go on, idle', write, ...steps),
+      isExtra: true,
+    },
+    {
+      ...survives(
+        name,
+        'disk-full-survivors-load',
+        'only nodes whose disks were full go on, under load',
+        writers,
+        ...steps,
+      ),
+      isExtra: true,
+    },
   ];
 }
 
@@ -127,12 +139,19 @@ function withoutTheOthers(driver: Store): readonly StoreGoal[] {
  * That restart is for a server which has gone wrong where the kit cannot see it.
  */
 function measuredGoals(driver: Store): readonly StoreGoal[] {
-  const goal = (title: string, ...nodes: readonly string[]): StoreGoal => {
+  const goal = (id: string, title: string, ...nodes: readonly string[]): StoreGoal => {
     const outage = [full(...nodes), awaitAnswer, stepsOf<Pace>('make-room', { gentle: true })(...nodes)];
-    return { ...survives(name, title, writers, ...outage, findWorstLoss, heal, restart(...nodes)), isOptional: true };
+    return {
+      ...survives(name, id, title, writers, ...outage, findWorstLoss, heal, restart(...nodes)),
+      isOptional: true,
+    };
   };
-  if (isLeaderless(driver) || driver.nodes.length === 1) return [goal('every disk is full', ...rolesOf(driver))];
-  return [goal("the leader's disk is full", 'leader'), goal("a follower's disk is full", 'follower1')];
+  if (isLeaderless(driver) || driver.nodes.length === 1)
+    return [goal('disk-full-all', 'every disk is full', ...rolesOf(driver))];
+  return [
+    goal('disk-full-leader', "the leader's disk is full", 'leader'),
+    goal('disk-full-follower', "a follower's disk is full", 'follower1'),
+  ];
 }
 
 /** The disks of nodes have no room left. */
@@ -164,7 +183,7 @@ export const diskFull: Fault = {
     const all = rolesOf(driver);
     const steps = [writers, full('leader'), wait, heal, full(...all), wait, patientRoom(...all)];
     return [
-      { ...survives(name, 'disks are full', ...steps), proof },
+      { ...survives(name, 'disk-full-writes', 'disks are full', ...steps), proof },
       ...measuredGoals(driver),
       ...withoutTheOthers(driver),
     ];

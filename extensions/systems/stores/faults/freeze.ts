@@ -20,7 +20,9 @@ async function suspend(nodes: Nodes, node: string): Promise<void> {
 /** A store with a quorum shows that its nodes were frozen by refusing writes. Any other shows it only by answering no read. */
 function goals(driver: Store): readonly StoreGoal[] {
   if (asReplicated(driver)) return [];
-  const scenarios = scenario('all nodes freeze', write, stepsOf(name)(...rolesOf(driver)), { do: 'read' });
+  const scenarios = scenario('freeze-all', 'all nodes freeze', write, stepsOf(name)(...rolesOf(driver)), {
+    do: 'read',
+  });
   return [{ properties: ['DU-1', 'WQ-12'], situation: wasInForce(name), scenarios }];
 }
 

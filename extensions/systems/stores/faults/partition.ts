@@ -117,8 +117,21 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
   const afterwards = isLeaderless(driver)
     ? [hold(driver, durations.outages.shortCutMs), ...counted]
     : [awaitAnswer, ...(hasFailover ? [write] : []), ...counted, findWorstLoss];
-  const inMinority = survives(name, 'the leader is in the minority', ...outvoted, ...afterwards);
-  const crashes = survives(name, 'the leader is cut off, and then crashes', ...outvoted, stop(...minority), write);
+  const inMinority = survives(
+    name,
+    'partition-minority-leader',
+    'the leader is in the minority',
+    ...outvoted,
+    ...afterwards,
+  );
+  const crashes = survives(
+    name,
+    'partition-then-crash',
+    'the leader is cut off, and then crashes',
+    ...outvoted,
+    stop(...minority),
+    write,
+  );
   return [
     { ...inMinority, properties: ['DU-1', 'WQ-3'] },
     ...(hasFailover && toleratedOutages(driver) > 0 ? [{ ...crashes, isOptional: true }] : []),
@@ -134,14 +147,24 @@ function goals(driver: Store): readonly StoreGoal[] {
   const last = cut('apart', ...followersOf(driver).slice(-spare));
   // Without a fixed leader, a stall counts only if it comes with two different nodes.
   const inTurn = replicationOf(driver).fixedLeader === undefined ? [first, write, heal, last, write] : [first, write];
-  const followers = survives(name, replicated ? 'followers are cut off' : 'a node is cut off', writers, ...inTurn);
-  const bridged = survives(name, 'one node bridges a partition', writers, cut('bridge', 'leader'), wait, write);
+  const followers = replicated
+    ? survives(name, 'partition-followers', 'followers are cut off', writers, ...inTurn)
+    : survives(name, 'partition-node', 'a node is cut off', writers, ...inTurn);
+  const bridged = survives(
+    name,
+    'partition-bridge',
+    'one node bridges a partition',
+    writers,
+    cut('bridge', 'leader'),
+    wait,
+    write,
+  );
   const oneWay = [writers, cut('incoming', 'leader'), wait, heal, cut('outgoing', 'leader'), wait];
   return [
     { ...followers, properties: ['DU-1', 'WQ-12', 'RD-1'] },
     ...(replicated ? outvotedLeader(replicated) : []),
     ...(driver.nodes.length > 2 ? [bridged] : []),
-    survives(name, 'a link fails in one direction', ...oneWay),
+    survives(name, 'partition-one-way', 'a link fails in one direction', ...oneWay),
   ];
 }
 

@@ -49,11 +49,21 @@ function goals(driver: Store): readonly StoreGoal[] {
   // The leader's disk must not hide that the followers do not sync, so they are read before it returns.
   const withoutLeader = [writers, all, start(...followersOf(driver)), write];
   // Without a quorum to outvote it, the node that has missed writes may be the one whose copy counts afterwards.
-  const inTurn = survives(name, 'one node loses power, and then all', writers, cut('leader'), write, all);
+  const inTurn = survives(
+    name,
+    'power-one-then-all',
+    'one node loses power, and then all',
+    writers,
+    cut('leader'),
+    write,
+    all,
+  );
   return [
     ...(asReplicated(driver) ? [] : [inTurn]),
-    survives(name, 'all nodes lose power under load', writers, all, findWorstLoss, heal, writers, all),
-    ...(canFailOver ? [survives(name, 'only the followers return from a power loss', ...withoutLeader)] : []),
+    survives(name, 'power-all', 'all nodes lose power under load', writers, all, findWorstLoss, heal, writers, all),
+    ...(canFailOver
+      ? [survives(name, 'power-followers-return', 'only the followers return from a power loss', ...withoutLeader)]
+      : []),
   ];
 }
 

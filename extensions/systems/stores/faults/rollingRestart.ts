@@ -12,7 +12,6 @@ import { rolesOf, type StoreGoal, write, writers } from '../goals/shorthands.ts'
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
 const name = 'rolling-restart';
-const IN_TURN = 'the nodes are shut down in turn';
 
 interface Pace {
   /** Whether each node stays down until the others have served without it. Otherwise it races with their election. */
@@ -53,9 +52,15 @@ function goals(driver: Store): readonly StoreGoal[] {
   const slowly = [patiently(...roles), leader, leader, patiently(...roles.slice(0, 1))];
   const served = { properties: ['DU-1', 'WQ-12', 'RD-1'], isExtra: true };
   return [
-    survives(name, IN_TURN, writers, stepsOf(name)(...roles)),
-    { ...survives(name, 'nodes are shut down for a while, idle', write, ...slowly), ...served },
-    { ...survives(name, 'nodes are shut down for a while, under load', writers, ...slowly), ...served },
+    survives(name, 'rolling-restart-all', 'the nodes are shut down in turn', writers, stepsOf(name)(...roles)),
+    {
+      ...survives(name, 'rolling-restart-slow-idle', 'nodes are shut down for a while, idle', write, ...slowly),
+      ...served,
+    },
+    {
+      ...survives(name, 'rolling-restart-slow-load', 'nodes are shut down for a while, under load', writers, ...slowly),
+      ...served,
+    },
   ];
 }
 

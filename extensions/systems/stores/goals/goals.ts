@@ -4,6 +4,7 @@
  */
 
 import type { FixedGoal, Step } from '../../scenarios/check.ts';
+import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import type { FaultStep } from './step.ts';
 
 /** The situation that the driver or the machine has proven a fault. */
@@ -29,10 +30,11 @@ export function stepsOf<Parameters extends object>(action: string, parameters?: 
 /** The goal that no acknowledged write is lost in a scenario in which a fault has taken effect. */
 export function survives<const Steps extends readonly Step[]>(
   fault: string,
+  id: string,
   name: string,
   ...steps: Steps
 ): Omit<FixedGoal<unknown, Steps[number]>, 'needs'> {
-  return { properties: ['DU-1'], situation: tookEffect(fault), scenarios: [{ name, steps }] };
+  return { properties: ['DU-1'], situation: tookEffect(fault), scenarios: [fixedScenario(id, name, steps)] };
 }
 
 /** The same goal as one that runs only if there is time, and on which no verdict waits. */

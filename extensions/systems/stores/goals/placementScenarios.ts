@@ -3,6 +3,7 @@
  * of an empty one, and fits them to the methods that a driver has.
  */
 
+import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import { thrice, wasInForce } from './goals.ts';
 import { situations } from './placementSituations.ts';
@@ -20,22 +21,34 @@ const watch = { do: 'watch' } as const;
 const settle = { do: 'settle' } as const;
 export const stayIdle = { do: 'stayIdle' } as const;
 
-export const outage: Scenario = { name: 'a node misses writes', steps: [crash, write] };
-export const busyOutage: Scenario = {
-  name: 'a node crashes under load',
-  steps: [{ do: 'startWriters' }, crash, write],
-};
-export const loss: Scenario = { name: 'a node is lost', steps: [throttle, lose, watch, settle] };
-export const replacement: Scenario = { name: 'a node is replaced at once', steps: [throttle, lose, start, watch] };
-export const refill: Scenario = { name: 'a lost node comes back empty', steps: [lose, settle, throttle, start, watch] };
-const growth: Scenario = { name: 'an empty node joins', steps: [throttle, { do: 'addNode' }, watch] };
+export const outage: Scenario = fixedScenario('node-misses-writes', 'a node misses writes', [crash, write]);
+export const busyOutage: Scenario = fixedScenario('crash-node', 'a node crashes under load', [
+  { do: 'startWriters' },
+  crash,
+  write,
+]);
+export const loss: Scenario = fixedScenario('lost-node', 'a node is lost', [throttle, lose, watch, settle]);
+export const replacement: Scenario = fixedScenario('lost-node-replaced', 'a node is replaced at once', [
+  throttle,
+  lose,
+  start,
+  watch,
+]);
+export const refill: Scenario = fixedScenario('lost-node-refilled', 'a lost node comes back empty', [
+  lose,
+  settle,
+  throttle,
+  start,
+  watch,
+]);
+const growth: Scenario = fixedScenario('empty-node-joins', 'an empty node joins', [throttle, { do: 'addNode' }, watch]);
 
 /** The same steps, and then the crash of a node that receives a copy. */
-export function interrupted(name: string, { steps }: Scenario): Scenario {
-  return { name, steps: [...steps, { do: 'interrupt' }] };
+export function interrupted(id: string, name: string, { steps }: Scenario): Scenario {
+  return fixedScenario(id, name, [...steps, { do: 'interrupt' }]);
 }
 
-export const brokenRepair = interrupted('a repair is interrupted', replacement);
+export const brokenRepair = interrupted('interrupted-repair', 'a repair is interrupted', replacement);
 
 /** The scenario without its slow copies, if the driver cannot show them. */
 export function fitted(scenario: Scenario, driver: Sharded): Scenario {
@@ -71,7 +84,10 @@ export function lostDiskGoals(driver: Sharded): readonly StoreGoal[] {
   const goal = { properties: ['DU-1', 'SC-24'], situation: wasInForce('loss'), isExtra: true };
   const steps = [write, ...thrice<StoreStep>(lose, start, write, settle)];
   return [
-    { ...goal, scenarios: [{ name: 'a disk is lost three times, idle', steps: [stayIdle, ...steps] }] },
-    { ...goal, scenarios: [{ name: 'a disk is lost three times, under load', steps }] },
+    {
+      ...goal,
+      scenarios: [fixedScenario('lost-disk-thrice-idle', 'a disk is lost three times, idle', [stayIdle, ...steps])],
+    },
+    { ...goal, scenarios: [fixedScenario('lost-disk-thrice-load', 'a disk is lost three times, under load', steps)] },
   ];
 }

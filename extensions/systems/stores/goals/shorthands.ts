@@ -5,6 +5,7 @@
 
 import { durations } from '../../../host/durations.ts';
 import type { Check, FixedGoal } from '../../scenarios/check.ts';
+import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf } from './goals.ts';
 import type { NodeRef, StoreStep } from './step.ts';
@@ -41,8 +42,8 @@ export function hold({ settleMs }: Store, mostMs: number): StoreStep {
 }
 
 /** A list of one scenario. */
-export function scenario(name: string, ...steps: readonly StoreStep[]): StoreGoal['scenarios'] {
-  return [{ name, steps }];
+export function scenario(id: string, name: string, ...steps: readonly StoreStep[]): StoreGoal['scenarios'] {
+  return [fixedScenario(id, name, steps)];
 }
 
 /** The followers, then the leader. */

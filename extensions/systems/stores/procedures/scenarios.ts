@@ -73,19 +73,24 @@ function interruptionGoals(name: string, procedure: Procedure, driver: Store): r
   const ms = durations.procedures.interruptAfterMs(driver.settleMs);
   const outage = wait(durations.procedures.outageMs(driver.settleMs));
   return procedure.steps.flatMap((step, index) => {
-    const goal = (what: string, ...by: readonly StoreStep[]): StoreGoal => ({
+    const goal = (fault: string, what: string, ...by: readonly StoreStep[]): StoreGoal => ({
       properties: propertiesOf(driver),
       situation: wasInterrupted(name),
       isOptional: true,
-      scenarios: scenario(`${name}, step ${index + 1}: ${what}`, ...interrupted(name, index, ms, by)),
+      scenarios: scenario(
+        `procedure-${name}-${index + 1}-${fault}`,
+        `${name}, step ${index + 1}: ${what}`,
+        ...interrupted(name, index, ms, by),
+      ),
     });
     const parties = partiesTo(procedure, index, driver);
     const ofFaults = faultsOn(driver).map(({ action, verb }, nth) => {
       const node = parties[(index + nth) % parties.length] ?? 'leader';
       const who = driver.nodes[placesOf(driver).indexOf(node)] ?? wordsFor(node);
-      return goal(`${who} ${verb}`, { do: action, nodes: [node] }, outage);
+      return goal(action, `${who} ${verb}`, { do: action, nodes: [node] }, outage);
     });
-    const kill = goal('the command is killed', { do: 'killCommand' }, hold(driver, durations.procedures.afterKillMs));
+    const afterKill = hold(driver, durations.procedures.afterKillMs);
+    const kill = goal('kill', 'the command is killed', { do: 'killCommand' }, afterKill);
     return canBeKilled(step, driver) ? [...ofFaults, kill] : ofFaults;
   });
 }
@@ -98,7 +103,7 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
       properties: propertiesOf(driver),
       situation: hadEffect(name),
       tableRow: -1,
-      scenarios: scenario(undisturbedName(name), ...oldData, { do: 'runProcedure', name }),
+      scenarios: scenario(`procedure-${name}`, undisturbedName(name), ...oldData, { do: 'runProcedure', name }),
     }),
   );
   return [...undisturbed, ...all.flatMap(([name, procedure]) => interruptionGoals(name, procedure, driver))];

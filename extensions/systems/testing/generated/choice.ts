@@ -15,6 +15,7 @@ export const JOBS = 3;
 
 /** What one extra scenario has done on a fresh store. */
 export interface Trial {
+  /** The id of the scenario. */
   readonly name: string;
   readonly catches: boolean;
   /** On the simulated clock. */
@@ -34,7 +35,7 @@ async function catches(target: SystemTarget, scenario: SystemScenario): Promise<
  * at moments that no generated store tells apart, such as the middle of a copy, so the stores cannot show them needless.
  */
 function isCandidate({ isExtra, cases }: Goal<SystemScenario>): boolean {
-  return isExtra === true && cases.every(({ name }) => /, (idle|under load)$/.test(name));
+  return isExtra === true && cases.every(({ id = '' }) => /-(idle|load)$/.test(id));
 }
 
 /** Whether the store has a flaw that a short scenario can catch. The others need a long outage. */
@@ -52,7 +53,7 @@ export async function trialsOn(store: StoreDescription, seed: number): Promise<r
     const target = await SystemTarget.open(open);
     const candidates = [...target.goals, ...target.onRequest].filter(isCandidate);
     const trials: Trial[] = [];
-    for (const { name, scenario } of candidates.flatMap(({ cases }) => cases)) {
+    for (const { id: name = '', scenario } of candidates.flatMap(({ cases }) => cases)) {
       const beganMs = performance.now();
       trials.push({ name, catches: await catches(target, scenario), ms: performance.now() - beganMs });
     }

@@ -107,7 +107,7 @@ function goals(driver: Sharded): readonly StoreGoal<Sharded>[] {
   const brokenMove = {
     ...watchedMove(driver, 'SL-4'),
     situation: situations.brokenMove,
-    scenarios: [interrupted('a move is interrupted', scenario)],
+    scenarios: [interrupted('interrupted-move', 'a move is interrupted', scenario)],
   };
   return [
     ...(rebuildsElsewhere(driver, driver.nodes.length) ? [rebuilt] : []),

@@ -71,8 +71,14 @@ function tooManyOf(driver: Store): readonly string[] {
 function idleOutages(driver: Store): readonly StoreGoal[] {
   const tooMany = tooManyOf(driver);
   const situation = situations.unacknowledged;
-  const frozen = scenario('too many nodes freeze, idle', writeStep, freeze(...tooMany), writeStep);
-  const crashed = scenario('too many nodes crash, idle', writeStep, stop(...tooMany), writeStep);
+  const frozen = scenario(
+    'freeze-too-many-idle',
+    'too many nodes freeze, idle',
+    writeStep,
+    freeze(...tooMany),
+    writeStep,
+  );
+  const crashed = scenario('crash-too-many-idle', 'too many nodes crash, idle', writeStep, stop(...tooMany), writeStep);
   return [
     { properties: ['WQ-3'], situation, needs: ['freeze'], scenarios: frozen },
     { properties: ['WQ-13'], situation, scenarios: crashed },
@@ -87,9 +93,12 @@ export function lostQuorum(driver: Store): Record<'frozen' | 'crashed', Omit<Sto
     frozen: {
       situation,
       needs: ['freeze'],
-      scenarios: scenario('too many nodes freeze', writers, freeze(...tooMany), patientWrite),
+      scenarios: scenario('freeze-too-many', 'too many nodes freeze', writers, freeze(...tooMany), patientWrite),
     },
-    crashed: { situation, scenarios: scenario('too many nodes crash', writers, stop(...tooMany), patientWrite) },
+    crashed: {
+      situation,
+      scenarios: scenario('crash-too-many', 'too many nodes crash', writers, stop(...tooMany), patientWrite),
+    },
   };
 }
 
@@ -97,7 +106,14 @@ export function lostQuorum(driver: Store): Record<'frozen' | 'crashed', Omit<Sto
 const leaderCrashes: StoreGoal = {
   properties: ['DU-1', 'WQ-3'],
   situation: situations.leaderCrashed,
-  scenarios: scenario('the leader crashes right after a write', writers, writeStep, stop('leader'), countCopies),
+  scenarios: scenario(
+    'crash-leader-after-write',
+    'the leader crashes right after a write',
+    writers,
+    writeStep,
+    stop('leader'),
+    countCopies,
+  ),
 };
 
 /** An acknowledged write is on a quorum. */

@@ -160,17 +160,38 @@ export function followersCrash(driver: Replicated): StoreGoal<Replicated>['scena
   const last = followers.slice(-toleratedOutages(driver));
   // A node counts for a dynamic quorum only once it has rejoined.
   const back = isDynamic(driver) ? heal : start(...first);
-  return scenario('followers crash in turn', writers, stop(...first), write, back, stop(...last), write);
+  return scenario(
+    'crash-followers-in-turn',
+    'followers crash in turn',
+    writers,
+    stop(...first),
+    write,
+    back,
+    stop(...last),
+    write,
+  );
 }
 
 function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const spare = toleratedOutages(driver);
   if (spare === 0) return [];
   const crashes = followersCrash(driver);
-  const oneCrashes = scenario('one node crashes', writers, stop('follower1'), write);
+  const oneCrashes = scenario('crash-one', 'one node crashes', writers, stop('follower1'), write);
   const freezes = [
-    ...scenario('the first followers freeze', writers, freeze(...followersOf(driver).slice(0, spare)), write),
-    ...scenario('the last followers freeze', writers, freeze(...followersOf(driver).slice(-spare)), write),
+    ...scenario(
+      'freeze-first-followers',
+      'the first followers freeze',
+      writers,
+      freeze(...followersOf(driver).slice(0, spare)),
+      write,
+    ),
+    ...scenario(
+      'freeze-last-followers',
+      'the last followers freeze',
+      writers,
+      freeze(...followersOf(driver).slice(-spare)),
+      write,
+    ),
   ];
   const written = { properties: ['WQ-12'], situation: situations.writtenInOutage };
   // Without a leader, the table has a scenario for each node.
@@ -178,7 +199,7 @@ function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const failover = {
     properties: ['WQ-12', 'DU-1'],
     situation: situations.failedOver,
-    scenarios: scenario('the leader crashes under load', writers, stop('leader'), write, ...measured),
+    scenarios: scenario('crash-leader', 'the leader crashes under load', writers, stop('leader'), write, ...measured),
   };
   return [
     { ...written, scenarios: crashes },

@@ -152,7 +152,7 @@ function abandonedWrite(driver: Replicated): StoreGoal<Replicated> {
     // After a crash of all, a dynamic quorum may wait for every member.
     isOptional: isDynamic(driver),
     needs: ['readNode'],
-    scenarios: scenario('the leader writes alone and crashes', ...steps),
+    scenarios: scenario('crash-lone-leader', 'the leader writes alone and crashes', ...steps),
   };
 }
 
@@ -162,8 +162,11 @@ function lostInTurn(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const steps = [first, second, first].map((node) => ({ do: 'replace', node }) as const);
   const goal = { properties: ['DU-1', 'SC-11'], situation: wasInForce('crash'), isExtra: true };
   return [
-    { ...goal, scenarios: scenario('disks are lost in turn, idle', write, ...steps) },
-    { ...goal, scenarios: scenario('disks are lost in turn, under load', writers, ...steps) },
+    { ...goal, scenarios: scenario('lost-disks-in-turn-idle', 'disks are lost in turn, idle', write, ...steps) },
+    {
+      ...goal,
+      scenarios: scenario('lost-disks-in-turn-load', 'disks are lost in turn, under load', writers, ...steps),
+    },
   ];
 }
 
@@ -174,20 +177,22 @@ function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
     properties: ['SC-24', 'CL-4'],
     situation: survivesOutage ? situations.writtenInOutage : situations.unacknowledged,
     needs: ['readNode'],
-    scenarios: survivesOutage ? followersCrash(driver) : scenario('a follower misses writes', ...outage, write),
+    scenarios: survivesOutage
+      ? followersCrash(driver)
+      : scenario('follower-misses-writes', 'a follower misses writes', ...outage, write),
   };
   const compacted: StoreGoal<Replicated> = {
     properties: ['SC-24'],
     situation: situations.compacted,
     proof: [situations.outranLog],
     needs: ['readNode'],
-    scenarios: scenario('the log is discarded during an outage', ...outage, { do: 'compact' }, write),
+    scenarios: scenario('log-discarded', 'the log is discarded during an outage', ...outage, { do: 'compact' }, write),
   };
   const emptied: StoreGoal<Replicated> = {
     properties: ['SC-11'],
     situation: situations.refilled,
     needs: ['readNode', 'replace'],
-    scenarios: scenario('a disk is lost', writers, { do: 'replace', node: 'follower1' }),
+    scenarios: scenario('lost-disk', 'a disk is lost', writers, { do: 'replace', node: 'follower1' }),
   };
   const hasKeys = keys.needs.every((name) => driver[name]);
   const hasFailover = driver.fixedLeader === undefined && driver.dynamicQuorum !== true;

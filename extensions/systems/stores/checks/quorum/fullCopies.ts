@@ -63,7 +63,7 @@ export const fullCopies: StoreCheck<Replicated> = {
       situation: situations.copiesCounted,
       proof: [situations.counterRose],
       needs: ['readNode', 'fullCopies'],
-      scenarios: scenario('a short outage', stop('follower1'), write),
+      scenarios: scenario('short-outage', 'a short outage', stop('follower1'), write),
     },
   ],
   exemption: catchUpExemption,

@@ -1,0 +1,88 @@
+/** Nothing but the text of reports depends on the titles of scenarios. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { validated } from '../drivers/validate.ts';
+import type { Opened } from '../history/events.ts';
+import type { AnyGoal } from '../scenarios/kind.ts';
+import { faults } from '../stores/faults/index.ts';
+import { fixedScenarios } from '../stores/fixedScenarios.ts';
+import { withOnRequest } from '../stores/onRequest.ts';
+import { withTableRows } from '../stores/tableRows.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
+import type { Design } from '../testing/generated/design.ts';
+import { soundStore } from '../testing/generated/soundStore.ts';
+import { forgetting } from '../testing/singleNode.ts';
+import { checkHistory, searchSystem } from './checkSystem.ts';
+import { planFor } from './plan.ts';
+import { readHistory } from './readHistory.ts';
+import { StoredPlan } from './storedPlan.ts';
+
+function storeOf(layout: Design['layout']) {
+  const store = soundStore({
+    layout,
+    size: 3,
+    repair: 'at once',
+    hasLocalRead: true,
+    hasKeys: true,
+    hasValues: false,
+    withoutQuorum: 'fails',
+    client: 'in turn',
+    callMs: 100,
+    recoveryMs: 10,
+  });
+  void store.close();
+  return store;
+}
+
+const backwards = (title: string): string => [...title].reverse().join('');
+
+function reworded<Goal extends AnyGoal>(goal: Goal): Goal {
+  return { ...goal, scenarios: goal.scenarios.map((each) => ({ ...each, name: backwards(each.name) })) };
+}
+
+const layouts = ['failover', 'leaderless', 'sharded'] as const;
+
+test.for(layouts)('each id of a %s store has one title, and each title one id', (layout) => {
+  const store = storeOf(layout);
+  const { goals, onRequest } = planFor(validated(store).kind, store, {});
+  const cases = [...goals, ...onRequest].flatMap((goal) => goal.cases);
+  const pairs = new Set(cases.map(({ id, name }) => `${id}: ${name}`));
+  expect(new Set(cases.map(({ id }) => id)).size).toBe(pairs.size);
+  expect(new Set(cases.map(({ name }) => name)).size).toBe(pairs.size);
+});
+
+test.for(layouts)('other titles change neither the order nor the choice of scenarios for a %s store', (layout) => {
+  const store = storeOf(layout);
+  const plain = fixedScenarios(store, []).map(({ tableRow: _, isOnRequest: _asked, ...goal }) => goal);
+  const marks = (goals: typeof plain) =>
+    withTableRows(withOnRequest(goals, faults), [], store).map(({ tableRow, isOnRequest }) => [tableRow, isOnRequest]);
+  expect(marks(plain).flat()).toEqual(expect.arrayContaining([true, expect.any(Number)]));
+  expect(marks(plain.map(reworded))).toEqual(marks(plain));
+});
+
+test('a released run knows its scenarios by their ids', async () => {
+  const headers: Opened[] = [];
+  await readHistory('fixtures/released/histories/missed-deadline/2.jsonl.gz', '2', (header) => {
+    headers.push(header);
+    return () => {};
+  });
+  const stored = new StoredPlan(headers[0] ?? expect.unreachable(), new Set());
+  const planned = (goals: readonly AnyGoal[]) =>
+    goals.flatMap(({ scenarios }) => scenarios.flatMap((each) => (stored.includes(each) ? each.id : [])));
+  const goals = fixedScenarios(storeOf('failover'), []);
+  expect(planned(goals)).toContain('crash-all');
+  expect(planned(goals.map(reworded))).toEqual(planned(goals));
+});
+
+test('a stored run keeps its verdict if the title by which it was selected is gone', async () => {
+  const out = tempFolder();
+  await inFakeTime(() => searchSystem(() => forgetting(() => false), { scenarios: ['three times'], out }));
+  const histories = join(out, 'histories');
+  const { verdict, properties } = await checkHistory(histories);
+  for (const path of readdirSync(histories).map((name) => join(histories, name)))
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll('three times', 'thrice'));
+  expect(verdict).toBe('conforms');
+  expect(await checkHistory(histories)).toMatchObject({ verdict, properties });
+});
