@@ -1,4 +1,4 @@
-import wrapAnsi from 'wrap-ansi';
+import { wrapAnsi } from './bundled.ts';
 
 /** How wide printed text may be. */
 export const COLUMNS = 80;

@@ -122,7 +122,7 @@ function sourceFiles() {
 function fingerprint() {
   const hash = createHash('sha256');
   const settings = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
-  const tools = ['build', 'link', 'bundle', 'precompile', 'trim'].map((name) => `tools/${name}.js`);
+  const tools = ['build', 'link', 'deferred', 'bundle', 'precompile', 'trim'].map((name) => `tools/${name}.js`);
   for (const path of [...settings, ...tools, ...sourceFiles()]) {
     hash
       .update(`${path}\0`)

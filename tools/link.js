@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
+import { deferring, isDeferred } from './deferred.js';
 
 /**
  * The large modules, each with the folders that go into it. They import only those above them. Of a folder in `used`, only the files go in
@@ -12,6 +13,7 @@ const linked = [
   { name: 'adapters/linked', whole: [], used: ['adapters'] },
   { name: 'engine/linked', whole: ['properties', 'engine'], used: [] },
   { name: 'reports/linked', whole: [], used: ['fixtures', 'reports'] },
+  { name: 'extensions/linked', whole: [], used: [join('extensions', 'compare')] },
 ];
 
 /** The build replaces these files afterwards. */
@@ -106,8 +108,9 @@ function linkTogether(root, dist, input) {
     input,
     platform: 'node',
     preserveEntrySignatures: 'strict',
-    external: (id, _importer, isResolved) => !isRuntime(id) && (isResolved ? !files.has(id) : isPackage(id)),
-    plugins: [keepingUrls(root)],
+    external: (id, importer, isResolved) =>
+      !isRuntime(id) && !isDeferred(id, importer) && (isResolved ? !files.has(id) : isPackage(id)),
+    plugins: [keepingUrls(root), deferring()],
     output: {
       ...output,
       dir: dist,

@@ -11,7 +11,7 @@ const extensions = `${pathToFileURL(join(dist, 'extensions')).href}/`;
 /** The options of every kind of target are parsed synchronously, by these modules. */
 const parsing = /^cluster\/containers\/(definition|starrocks)|^simulation\/launching\/configuration/;
 /** The package exports synchronous functions that read and write the files of a comparison. */
-const comparisonFiles = /^compare\/(index|types|untried|files|reports|results|traces\/(answers|differences|state))/;
+const comparisonFiles = /^linked\.js/;
 /** `replayOn` decides by these whether it needs the rest of their folder. */
 const staging = /^cluster\/staging\/cli\/(alters|simulations)/;
 
@@ -36,6 +36,15 @@ test.each([
   ['cli/main.js', ['certify', '--suite', 'replication', '--runs', '1'], 2, [parsing]],
 ])('%s %j loads no extension that it does not use', { tags: 'long' }, (file, args, exitCode, needed) => {
   expect(loadedBy(file, args, exitCode).filter((name) => !needed.some((each) => each.test(name)))).toEqual([]);
+});
+
+test('a test of the user loads no parser of files before it reads one', { tags: 'long' }, () => {
+  const code = `await import(${JSON.stringify(pathToFileURL(join(dist, 'index.js')))});
+    const { createRequire } = await import('node:module');
+    console.log(Object.keys(createRequire(process.execPath).cache).join());`;
+  const { status, stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', code], { encoding: 'utf8' });
+  expect(status).toBe(0);
+  expect(stdout).not.toMatch(/node_modules.(yaml|jsonc-parser|ajv.dist.core)/);
 });
 
 test('no extension is linked into the engine', () => {

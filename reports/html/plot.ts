@@ -1,5 +1,4 @@
-import { scaleLinear } from 'd3-scale';
-import { curveStepAfter, line } from 'd3-shape';
+import { curveStepAfter, line, scaleLinear } from '../bundled.ts';
 import { html, type Markup } from './markup.ts';
 
 /** A value from a moment on. */

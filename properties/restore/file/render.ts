@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { Document, isPair, Scalar, visit } from 'yaml';
+import { Document, isPair, type Scalar, visit } from 'yaml';
 import type { Written } from './edits.ts';
 
 /** How a document is written down; all ways mean the same. */
@@ -18,7 +18,7 @@ export interface Style {
 /** All styles. */
 export const styles: fc.Arbitrary<Style> = fc.record({
   flowDepth: fc.constantFrom(0, 1, 2, 3, 9, 9, 9),
-  quotes: fc.array(fc.constantFrom(Scalar.PLAIN, Scalar.QUOTE_SINGLE, Scalar.QUOTE_DOUBLE), {
+  quotes: fc.array(fc.constantFrom('PLAIN', 'QUOTE_SINGLE', 'QUOTE_DOUBLE'), {
     minLength: 1,
     maxLength: 5,
   }),
@@ -31,7 +31,7 @@ export const styles: fc.Arbitrary<Style> = fc.record({
 /** One key or item a line, as people write it. */
 export const plainStyle: Style = {
   flowDepth: 9,
-  quotes: [Scalar.PLAIN],
+  quotes: ['PLAIN'],
   lineEnd: '\n',
   hasComments: false,
   indentSeq: true,
@@ -44,7 +44,7 @@ export function render(written: Written, { flowDepth, quotes, lineEnd, hasCommen
   let texts = 0;
   visit(document, {
     Scalar: (_, scalar) => {
-      if (typeof scalar.value === 'string') scalar.type = quotes[texts++ % quotes.length] ?? Scalar.PLAIN;
+      if (typeof scalar.value === 'string') scalar.type = quotes[texts++ % quotes.length] ?? 'PLAIN';
     },
     Collection: (_, collection, path) => {
       const isBlock = path.filter((node) => !isPair(node)).length <= flowDepth && collection.items.length > 0;
