@@ -114,7 +114,7 @@ async function simulatedSession(
 
 function outcomeOf(checks: Checks, command: Command, outcome: Outcome): Outcome {
   const checked = checks.applied({ id: 1, outcome });
-  if ('value' in checked) return copyOf(checked.value.outcome);
+  if ('value' in checked) return copyOfOutcome(checked.value.outcome);
   throw misfit(`apply ${command.do}`, checked.flaw);
 }
 
@@ -135,6 +135,13 @@ function observerOf(checks: Checks): (observation: WireShown) => Observation {
 /** A system may hand out its own lists, and change them later. They may be proxies, which `structuredClone` refuses. */
 function copyOf<Answer>(answer: Answer): Answer {
   return JSON.parse(JSON.stringify(answer));
+}
+
+/** Every command has an outcome, and a query's grows with the table: so the usual kinds do without the way through text. */
+function copyOfOutcome(outcome: Outcome): Outcome {
+  if (outcome.kind === 'listed') return copyOf(outcome);
+  if (outcome.kind !== 'answered') return { ...outcome };
+  return { ...outcome, contents: outcome.contents.map((content) => ({ ...content, loads: [...content.loads] })) };
 }
 
 function misfit(name: string, { pointer, found, expected }: Flaw): TargetError {

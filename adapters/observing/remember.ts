@@ -51,44 +51,69 @@ export function remember(memory: Memory, look: Look): Memory {
   return { observation, history: look.history, tables: look.tables, indices };
 }
 
-function withTables(
-  { observation: before, indices }: Memory,
-  looks: readonly TableLook[],
-): Pick<Observation, 'tables' | 'tablets' | 'touched'> {
-  countIn(indices, looks);
-  const tables = looks.map((table) => tableView(table, indices, before.tables));
-  return { tables: unlessSame(before.tables, tables), ...withTablets(before.tablets, indices, looks) };
+/** A partition with its table. */
+interface Placed {
+  readonly table: TableLook;
+  readonly partition: PartitionLook;
 }
 
-function countIn(indices: Map<string, number>, tables: readonly TableLook[]): void {
-  const partitions = tables.flatMap((table) => table.partitions).sort((left, right) => compareIds(left.id, right.id));
-  for (const { tablets } of partitions) {
-    for (const { tabletId } of tablets) if (!indices.has(tabletId)) indices.set(tabletId, indices.size);
+/** Most commands change few partitions, so those that are the same objects as in the last look are passed over. */
+function withTables(
+  { observation: before, indices, tables: earlier }: Memory,
+  looks: readonly TableLook[],
+): Pick<Observation, 'tables' | 'tablets' | 'touched'> {
+  const fresh = partitionsNotIn(earlier, looks);
+  countIn(indices, fresh);
+  const tables = looks.map(
+    (table, nth) =>
+      (table === earlier[nth] ? before.tables[nth] : undefined) ?? tableView(table, indices, before.tables),
+  );
+  const { tablets, touched } = withTablets(before.tablets, indices, partitionsNotIn(looks, earlier), fresh);
+  return { tables: unlessSame(before.tables, tables), tablets, touched };
+}
+
+/** The partitions of `tables` that `others` do not have in the same place. */
+function partitionsNotIn(others: readonly TableLook[], tables: readonly TableLook[]): readonly Placed[] {
+  const found: Placed[] = [];
+  tables.forEach((table, nth) => {
+    const other = others[nth];
+    if (table === other) return;
+    table.partitions.forEach((partition, place) => {
+      if (table.name !== other?.name || partition !== other.partitions[place]) found.push({ table, partition });
+    });
+  });
+  return found;
+}
+
+function countIn(indices: Map<string, number>, fresh: readonly Placed[]): void {
+  const unknown = fresh.filter(({ partition }) => partition.tablets.some(({ tabletId }) => !indices.has(tabletId)));
+  for (const { partition } of unknown.sort((left, right) => compareIds(left.partition.id, right.partition.id))) {
+    for (const { tabletId } of partition.tablets) if (!indices.has(tabletId)) indices.set(tabletId, indices.size);
   }
 }
 
+/** The tablets of the `outdated` partitions are gone, unless the `fresh` ones have them too. */
 function withTablets(
   before: Vector<TabletView | undefined>,
   indices: ReadonlyMap<string, number>,
-  tables: readonly TableLook[],
+  outdated: readonly Placed[],
+  fresh: readonly Placed[],
 ): Pick<Observation, 'tablets' | 'touched'> {
-  const present = new Array<TabletView | undefined>(indices.size);
-  for (const table of tables) {
-    for (const partition of table.partitions) {
-      partition.tablets.forEach((tablet, bucket) => {
-        const index = indices.get(tablet.tabletId) ?? -1;
-        present[index] = tabletView(table, partition, tablet, bucket, index, at(before, index));
-      });
-    }
+  const views = new Map<number, TabletView | undefined>();
+  for (let index = before.size; index < indices.size; index += 1) views.set(index, undefined);
+  for (const { partition } of outdated) {
+    for (const { tabletId } of partition.tablets) views.set(indices.get(tabletId) ?? -1, undefined);
   }
-  const touched: number[] = [];
-  let tablets = before;
-  for (let index = 0; index < indices.size; index += 1) {
-    const view = present[index];
-    if (index < before.size && at(before, index) === view) continue;
-    tablets = set<TabletView | undefined>(tablets, index, view);
-    touched.push(index);
+  for (const { table, partition } of fresh) {
+    partition.tablets.forEach((tablet, bucket) => {
+      const index = indices.get(tablet.tabletId) ?? -1;
+      views.set(index, tabletView(table, partition, tablet, bucket, index, at(before, index)));
+    });
   }
+  const touched = [...views.keys()]
+    .filter((index) => index >= before.size || at(before, index) !== views.get(index))
+    .sort((left, right) => left - right);
+  const tablets = touched.reduce((all, index) => set(all, index, views.get(index)), before);
   return { tablets, touched };
 }
 

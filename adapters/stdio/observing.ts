@@ -6,7 +6,7 @@ import { type Memory, newMemory, remember } from '../observing/remember.ts';
 import { unlessEqual, unlessSame } from '../observing/same.ts';
 import { withoutTablets } from '../withoutTablets.ts';
 import { createRowKeeper, type RowKeeper } from './rowKeeper.ts';
-import { diskView, hintRow, loadRow, replicaRow, slotsRow, taskRow } from './rows.ts';
+import { diskView, hasRow, hintRow, loadRow, replicaRow, slotsRow, taskRow } from './rows.ts';
 import { sharedDataView } from './sharedData.ts';
 import { wrongTabletIds } from './tabletIds.ts';
 import type { WireBackend, WireObservation, WirePartition, WireShown, WireTable, WireTablet } from './wireTypes.ts';
@@ -15,6 +15,12 @@ import type { WireBackend, WireObservation, WirePartition, WireShown, WireTable,
 interface KeptTablet {
   readonly keep: RowKeeper<ReplicaStatusRow, ReplicaStatusRow>;
   look?: TabletLook;
+}
+
+/** The same of a backend. */
+interface KeptBackend {
+  readonly keep: RowKeeper<DiskView, DiskView>;
+  view?: BackendView;
 }
 
 /** Makes observations of what a program shows; what did not change is the same object as before. */
@@ -26,7 +32,7 @@ export class Observer {
   readonly #hints = createRowKeeper(hintRow, 'Partition');
   readonly #hdd = createRowKeeper(loadRow, 'BeId');
   readonly #ssd = createRowKeeper(loadRow, 'BeId');
-  readonly #disks = new Map<string, RowKeeper<DiskView, DiskView>>();
+  readonly #backends = new Map<string, KeptBackend>();
   readonly #tablets = new Map<string, KeptTablet>();
   #memory: Memory = newMemory();
   #sharedData: SharedDataView | undefined;
@@ -68,12 +74,12 @@ export class Observer {
   }
 
   #backend({ name, id, alive, decommissioned, disks: shown }: WireBackend): BackendView {
-    const keep = this.#disks.get(id) ?? createRowKeeper(diskView, 'pathHash');
-    this.#disks.set(id, keep);
-    const disks = keep(shown);
+    const kept = this.#backends.get(id) ?? { keep: createRowKeeper(diskView, 'pathHash') };
+    const disks = kept.keep(shown);
     const freeBytes = disks.reduce((sum, disk) => sum + disk.freeBytes, 0);
-    const before = this.#memory.observation.backends.find((backend) => backend.id === id);
-    return unlessEqual(before, { name, id, alive, decommissioned, freeBytes, disks });
+    this.#backends.set(id, kept);
+    kept.view = unlessEqual(kept.view, { name, id, alive, decommissioned, freeBytes, disks });
+    return kept.view;
   }
 
   #table(table: WireTable, earlier: WireTable | undefined, before: TableLook | undefined): TableLook {
@@ -81,7 +87,8 @@ export class Observer {
     const partitions = renewed(table.partitions, earlier?.partitions, before?.partitions ?? [], (shown, was, look) =>
       this.#partition(shown, was, look),
     );
-    return { name, replicationNum, writeQuorum, medium, altering, partitions };
+    const look = { name, replicationNum, writeQuorum, medium, altering, partitions };
+    return partitions === before?.partitions ? unlessEqual(before, look) : look;
   }
 
   #partition(
@@ -96,15 +103,22 @@ export class Observer {
       this.#tablet(tablet, shown),
     );
     // Partitions are told apart by their first tablets, whose ids are never given again.
-    return { id: tablets[0]?.tabletId ?? '', name, visibleVersion, replicationNum, tablets };
+    const look = { id: tablets[0]?.tabletId ?? '', name, visibleVersion, replicationNum, tablets };
+    return tablets === before?.tablets ? unlessEqual(before, look) : look;
   }
 
   #tablet({ id, replicas: shown }: WireTablet, { visibleVersion, replicationNum }: WirePartition): TabletLook {
     const kept = this.#tablets.get(id) ?? { keep: createRowKeeper((row: ReplicaStatusRow) => row, 'ReplicaId') };
-    this.#tablets.set(id, kept);
-    const replicas = kept.keep(shown.map((replica) => replicaRow(replica, id, visibleVersion)));
+    const last = kept.look?.replicas;
+    // Most tablets are as they were, and then no row is made.
+    const replicas =
+      last?.length === shown.length && shown.every((replica, nth) => hasRow(replica, visibleVersion, last[nth]))
+        ? last
+        : kept.keep(shown.map((replica) => replicaRow(replica, id, visibleVersion)));
     const missing = Math.max(0, replicationNum - replicas.length);
-    kept.look = unlessEqual(kept.look, { tabletId: id, replicas, missing });
+    if (kept.look?.replicas === replicas && kept.look.missing === missing) return kept.look;
+    kept.look = { tabletId: id, replicas, missing };
+    this.#tablets.set(id, kept);
     return kept.look;
   }
 }
@@ -117,8 +131,9 @@ function renewed<Shown, Made>(
   make: (shown: Shown, earlier: Shown | undefined, before: Made | undefined) => Made,
 ): readonly Made[] {
   if (shown === earlier) return before;
-  return shown.map((each, nth) => {
+  const all = shown.map((each, nth) => {
     const made = before[nth];
     return made !== undefined && each === earlier?.[nth] ? made : make(each, earlier?.[nth], made);
   });
+  return unlessSame(before, all);
 }

@@ -1,3 +1,4 @@
+import { sameElements } from '../../model/util/lists.ts';
 import { hasSameFields, unlessSame } from '../observing/same.ts';
 
 /**
@@ -17,14 +18,14 @@ export function createRowKeeper<Shown, Row extends object>(
 ): RowKeeper<Shown, Row> {
   let last: readonly Row[] = [];
   return (shown, earlier) => {
-    if (shown === earlier) return last;
+    if (shown === earlier || shown.length + last.length === 0) return last;
     const inPlace = shown.map((each, nth) => {
       const before = last[nth];
       if (before !== undefined && each === earlier?.[nth]) return before;
       const row = rowOf(each);
       return before !== undefined && hasSameFields(before, row) ? before : row;
     });
-    last = unlessSame(last, withMoved(last, inPlace, key));
+    if (!sameElements(last, inPlace)) last = unlessSame(last, withMoved(last, inPlace, key));
     return last;
   };
 }

@@ -50,9 +50,28 @@ export function replicaRow(replica: WireReplica, TabletId: string, CommittedVers
     IsBad: String(replica.IsBad),
     IsSetBadForce: undefined,
     State: replica.State,
-    // To a client, a replica that has not rejoined is as unavailable as a dead one.
-    Status: replica.IsJoining === true ? 'DEAD' : replica.Status,
+    Status: statusOf(replica),
   };
+}
+
+/** Whether a replica would get this row of its tablet again. */
+export function hasRow(replica: WireReplica, CommittedVersion: number, row: ReplicaStatusRow | undefined): boolean {
+  return (
+    row?.ReplicaId === replica.ReplicaId &&
+    row.BackendId === replica.BackendId &&
+    row.Version === replica.Version &&
+    row.LastFailedVersion === replica.LastFailedVersion &&
+    row.LastSuccessVersion === replica.LastSuccessVersion &&
+    row.CommittedVersion === CommittedVersion &&
+    row.IsBad === String(replica.IsBad) &&
+    row.State === replica.State &&
+    row.Status === statusOf(replica)
+  );
+}
+
+/** To a client, a replica that has not rejoined is as unavailable as a dead one. */
+function statusOf({ IsJoining, Status }: WireReplica): WireReplica['Status'] {
+  return IsJoining === true ? 'DEAD' : Status;
 }
 
 /** The row of a backend in the load statistics. */

@@ -1,5 +1,5 @@
 import { at } from '../../model/util/vector.ts';
-import type { TableLook } from '../observing/look.ts';
+import type { PartitionLook, TableLook } from '../observing/look.ts';
 import type { Memory } from '../observing/remember.ts';
 
 /**
@@ -8,6 +8,10 @@ import type { Memory } from '../observing/remember.ts';
  * @returns what is wrong, or undefined.
  */
 export function wrongTabletIds(tables: readonly TableLook[], memory: Memory): string | undefined {
+  const isAsBefore = tables.every(({ partitions }, nth) =>
+    partitions.every((partition, place) => hasSameIds(partition, memory.tables[nth]?.partitions[place])),
+  );
+  if (isAsBefore) return undefined;
   const seen = new Set<string>();
   for (const table of tables) {
     for (const { name, tablets } of table.partitions) {
@@ -17,6 +21,14 @@ export function wrongTabletIds(tables: readonly TableLook[], memory: Memory): st
     }
   }
   return undefined;
+}
+
+function hasSameIds({ tablets }: PartitionLook, before: PartitionLook | undefined): boolean {
+  if (tablets === before?.tablets) return true;
+  return (
+    tablets.length === before?.tablets.length &&
+    tablets.every(({ tabletId }, bucket) => tabletId === before.tablets[bucket]?.tabletId)
+  );
 }
 
 function repeated(ids: readonly string[], seen: Set<string>): string | undefined {
