@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
@@ -59,3 +59,17 @@ it.each(['exports.default = open', 'module.exports = open', 'module.exports = { 
     expect(Reflect.get(await loadModule(file), 'default')()).toBe('opened');
   },
 );
+
+it('a translation is kept for its owner alone, and only until the file changes', { tags: 'long' }, () => {
+  const cwd = join(folder, 'cached');
+  mkdirSync(join(cwd, 'node_modules'), { recursive: true });
+  for (const word of ['first', 'second']) {
+    writeFileSync(join(cwd, 'adapter.ts'), `const word: string = '${word}';\nthrow new Error(word);\n`);
+    const args = [builtProgram, 'doctor', '--target', 'module:adapter.ts'];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+    expect(stdout + stderr).toContain(`cannot be loaded: ${word}`);
+  }
+  const cache = join(cwd, 'node_modules', '.cache', 'tabletproof');
+  expect(readdirSync(cache)).toHaveLength(1);
+  expect(statSync(cache).mode & 0o077).toBe(0);
+});

@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as threads from 'node:worker_threads';
 import { MissingInputError, messageOf } from '../../fixtures/errors.ts';
@@ -41,13 +41,29 @@ async function importTypeScript(file: string): Promise<object> {
     const { createJiti } = await import('jiti');
     // The kit must be loaded once only: a second copy would have a `TargetError` of its own. Its examples still need translating.
     return createJiti(file, {
-      fsCache: false,
+      fsCache: cacheFolder(),
       interopDefault: false,
       nativeModules: ['tabletproof/dist'],
     }).import<object>(file);
   }
   await registerTsx(pathToFileURL(tsx));
   return await import(pathToFileURL(file).href);
+}
+
+/**
+ * Where translations are kept, since translating takes longer than a replay. jiti's own choice may be the folder for temporary files,
+ * in which others could read or replace them. Under `sudo` nothing is kept, because the project's owner could not remove it.
+ */
+function cacheFolder(): string | false {
+  try {
+    const packages = resolve('node_modules');
+    if (statSync(packages).uid !== process.getuid?.()) return false;
+    const folder = join(packages, '.cache', 'tabletproof');
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    return folder;
+  } catch {
+    return false;
+  }
 }
 
 /** It stays registered: an adapter may import more files while it is judged. */
