@@ -10,6 +10,18 @@ interface Process {
   readonly processorS: number;
 }
 
+/** The processor time of all programs that this one has started and waited for, with their own children. It is 0 outside Linux. */
+export function secondsOfChildren(): number {
+  // proc_pid_stat(5) calls the two fields `cutime` and `cstime`.
+  const [user = 0, system = 0] = fieldsOf(textOf('/proc/self/stat')).slice(13).map(Number);
+  return (user + system) / TICKS_PER_SECOND;
+}
+
+/** By proc_pid_stat(5). The name before the fields may hold spaces and parentheses. */
+function fieldsOf(stat: string): readonly string[] {
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+}
+
 /** What a process and all that it starts have used, by samples of `/proc`. What one uses after its last sample is missed. */
 export class ProcessTree {
   /** The largest sum of their resident sets. A page that several share counts for each. */
@@ -46,11 +58,10 @@ export class ProcessTree {
     return [...this.#seen.values()].reduce((sum, { processorS }) => sum + processorS, 0);
   }
 
-  /** By proc_pid_stat(5). The name before the fields may hold spaces and parentheses. */
   #read(id: string): Process[] {
     const stat = textOf(this.#proc, id, 'stat');
     if (stat === '') return [];
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    const fields = fieldsOf(stat);
     const processorS = (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
     return [{ id: Number(id), parent: Number(fields[1]), processorS }];
   }

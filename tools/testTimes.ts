@@ -1,5 +1,6 @@
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { secondsOfChildren } from '../bench/processTree.ts';
 
 // Finds the tests that cost the most. It counts processor time, since the time on the clock depends on what else is running.
 
@@ -12,21 +13,10 @@ declare module 'vitest' {
 
 const FILES_SHOWN = 15;
 
-/** Linux reports processor time in hundredths of a second. */
-const TICKS_PER_SECOND = 100;
-
 /** The processor time that this process has used so far. On Linux, it includes the child processes that have ended. */
 export function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6 + secondsOfChildren();
-}
-
-function secondsOfChildren(): number {
-  if (!existsSync('/proc/self/stat')) return 0;
-  const status = readFileSync('/proc/self/stat', 'utf8');
-  // The program's name, in parentheses, may contain spaces. proc(5) calls the two fields `cutime` and `cstime`.
-  const fields = status.slice(status.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
 }
 
 function secondsOf(task: TestModule | TestCase): number {

@@ -1,0 +1,59 @@
+/** Sets up a user's project in which a built clone is installed, with the starters that an earlier clone writes. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { thisClone } from '../usage.ts';
+
+/** Where the kit's program is, in a project. */
+export const kit = join('node_modules', 'tabletproof', 'dist', 'cli', 'main.js');
+
+/** Drives a store by an interval on a faked clock, as users had to before the kit had a clock. */
+const withTimers = `
+import FakeTimers from '@sinonjs/fake-timers';
+
+function withTimers(store) {
+  const clock = FakeTimers.install({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
+  setInterval(() => store.tick(), 1000);
+  return {
+    async apply(command) {
+      const outcome = store.apply(command);
+      if (command.do === 'advance') await clock.tickAsync(command.seconds * 1000);
+      return outcome;
+    },
+    observe: () => store.observe(),
+    close: () => void clock.uninstall(),
+  };
+}
+`;
+
+/** The project has `conformance/quorum` as it is written, and `conformance/slots` with timers and a leak. */
+export function setUpProject(folder: string, installed: string, earlier: string): void {
+  const packages = join(folder, 'node_modules');
+  mkdirSync(packages, { recursive: true });
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }));
+  for (const name of ['vitest', 'vite']) symlinkSync(join(installed, 'node_modules', name), join(packages, name));
+  symlinkSync(join(thisClone, 'node_modules', '@sinonjs'), join(packages, '@sinonjs'));
+  // These are copied, since vitest would translate a linked package like the project's own code.
+  for (const name of ['dist', 'package.json'])
+    cpSync(join(installed, name), join(packages, 'tabletproof', name), { recursive: true });
+  for (const name of ['node_modules', 'fixtures', 'examples'])
+    symlinkSync(join(installed, name), join(packages, 'tabletproof', name));
+  for (const subject of ['quorum', 'slots'])
+    execFileSync(process.execPath, [join(earlier, 'dist', 'cli', 'main.js'), 'init', subject], { cwd: folder });
+  plantLeak(join(folder, 'conformance', 'slots'));
+}
+
+/** The leak is the one that the starter suggests. A starter without timers of its own gets some. */
+function plantLeak(folder: string): void {
+  const store = join(folder, 'slots.ts');
+  replaceIn(store, /\/\/ To see the test fail, change the next line to: (.*)\n.*/, '$1');
+  if (readFileSync(store, 'utf8').includes('fakeTimers')) return;
+  replaceIn(store, /(new Throttled\(topology\))([\s\S]*)/, `withTimers($1)$2${withTimers}`);
+  replaceIn(join(folder, 'scheduler.ts'), /for \(let left = .*this\.#tick\(\);([\s\S]*)#tick\(/, 'return done;$1tick(');
+}
+
+function replaceIn(file: string, pattern: RegExp, replacement: string): void {
+  const text = readFileSync(file, 'utf8');
+  if (!pattern.test(text)) throw new RangeError(`${file} has nothing that matches ${pattern}`);
+  writeFileSync(file, text.replace(pattern, replacement));
+}
