@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { loadDriver } from '../extensions/systems/cli/load.ts';
 import { withNemesis } from '../extensions/systems/drivers/withFaults.ts';
 import type { HistoryEvent } from '../extensions/systems/history/events.ts';
 import { Journal } from '../extensions/systems/history/journal.ts';
+import { loadDriver } from '../extensions/systems/loading/load.ts';
 import { Instance } from '../extensions/systems/runner/instance.ts';
 import type { SystemDriver } from '../extensions/systems/scenarios/driver.ts';
 import { observed } from '../extensions/systems/stores/crashPoints/observations.ts';

@@ -3,11 +3,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadDriver } from '../extensions/systems/cli/load.ts';
 import { withNemesis } from '../extensions/systems/drivers/withFaults.ts';
 import type { HistoryEvent } from '../extensions/systems/history/events.ts';
 import { HistoryFiles } from '../extensions/systems/history/files.ts';
 import { Journal } from '../extensions/systems/history/journal.ts';
+import { loadDriver } from '../extensions/systems/loading/load.ts';
 import { Instance } from '../extensions/systems/runner/instance.ts';
 import type { Step } from '../extensions/systems/scenarios/check.ts';
 import type { SystemDriver } from '../extensions/systems/scenarios/driver.ts';

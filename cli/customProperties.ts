@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
+import { loadModule } from '../fixtures/loadModule.ts';
 import type { Manifest } from '../fixtures/parts/format.ts';
 import { customProperties } from '../properties/custom/index.ts';
 import type { Property } from '../properties/questions/index.ts';
 import { UsageError } from './errors.ts';
-import { loadModule } from './targets/loadModule.ts';
 
 /** The option that names the user's own properties. */
 export type CustomOptions = { readonly customProperties?: string | undefined };

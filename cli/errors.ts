@@ -1,12 +1,10 @@
 import { TargetError } from '../adapters/adapter.ts';
+import { UsageError } from '../adapters/usageError.ts';
 import { codeOf, DataError, MissingInputError, messageOf, OutputError } from '../fixtures/errors.ts';
 import { InvalidRecordingError } from '../reports/recordings/vectors/errors.ts';
 import { exits } from './exits.ts';
 
-/** The command line asks for something that does not exist or makes no sense. The message names what is allowed. */
-export class UsageError extends Error {
-  override name = 'UsageError';
-}
+export { UsageError };
 
 /** The surroundings keep the command from working, for example a port that is taken. */
 export class ConfigurationError extends Error {

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
+import { endStrayChildren, exitDespiteStrayHandles } from '../adapters/module/strayHandles.ts';
 import { tuneCompiler } from './compiling.ts';
 import { exits } from './exits.ts';
 import { isInterrupted } from './interrupt.ts';
 import { run } from './program.ts';
-import { endStrayChildren, exitDespiteStrayHandles } from './strayHandles.ts';
 
 tuneCompiler();
 

@@ -2,9 +2,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
 import { altersUndoably } from '../adapters/starrocks/live/undoableActions.ts';
-import { altersOn, replayAlters } from '../extensions/cluster/staging/cli/alters.ts';
-import type { Staged, StagingOptions } from '../extensions/cluster/staging/cli/replay.ts';
-import { Simulations } from '../extensions/cluster/staging/cli/simulations.ts';
 import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
@@ -26,6 +23,9 @@ import { UsageError } from './errors.ts';
 import { closedOnInterrupt } from './interrupt.ts';
 import { replayCompared } from './library.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
+import { altersOn, replayAlters } from './staging/alters.ts';
+import type { Staged, StagingOptions } from './staging/replay.ts';
+import { Simulations } from './staging/simulations.ts';
 import { corePromises } from './targets/diskFaults.ts';
 import type { OpenTarget } from './targets/target.ts';
 import type { TargetOptions } from './targets/wishes.ts';
@@ -134,7 +134,7 @@ async function staged(
   { terminal, simulations }: Place,
 ): Promise<Replayed> {
   const { clusterNamed } = await import('./targets/cluster.ts');
-  const { replayStaged } = await import('../extensions/cluster/staging/cli/replay.ts');
+  const { replayStaged } = await import('./staging/replay.ts');
   const properties = judging.properties.filter(({ id }) => fixture.properties.includes(id));
   const absent = fixture.properties.find((id) => !properties.some((each) => each.id === id));
   if (absent !== undefined)

@@ -56,6 +56,7 @@ const forbidden: readonly Planted[] = [
   ['reports/a.ts', '../cli/exits.ts'],
   ['reports/b.ts', 'tabletproof'],
   ['extensions/operators/explain/a.ts', '../../../cli/context.ts'],
+  ['extensions/compare/cli/a.ts', '../../../cli/context.ts'],
   ['extensions/host/processes/a.ts', '../../systems/history/run.ts'],
   ['extensions/host/processes/b.ts', '../disks/disk.ts'],
   ['extensions/simulation/a.ts', '../cluster/adapter.ts'],
@@ -87,7 +88,7 @@ const allowed: readonly Planted[] = [
   ['fixtures/runs/d.ts', '../../properties/catalog.ts'],
   ['reports/c.ts', '../fixtures/files.ts'],
   ['extensions/compare/a.ts', '../../engine/running/execute.ts'],
-  ['extensions/compare/cli/a.ts', '../../../cli/context.ts'],
+  ['extensions/compare/a.test.ts', '../../cli/program.ts'],
   ['extensions/systems/stores/faults/c.ts', '../cluster/nodes.ts'],
   ['extensions/systems/stores/c.test.ts', '../runner/checkSystem.ts'],
   ['cli/c.ts', '../reports/report.ts'],
@@ -212,7 +213,7 @@ describe('no import goes round the linter', () => {
     [
       'computed specifiers',
       /(?<!\.)\bimport\s*\(\s*(?!')/,
-      ['cli/targets/loadModule.ts', 'tools/examples.test.ts', 'tools/mechanical/instrument.ts'],
+      ['fixtures/loadModule.ts', 'tools/examples.test.ts', 'tools/mechanical/instrument.ts'],
     ],
     ['require', /\brequire\s*\(/, []],
   ])('%s', (_what, form, allowed) => {

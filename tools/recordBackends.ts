@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { openBackends } from '../cli/backend/open.ts';
 import { searchCases } from '../engine/search/index.ts';
-import { openBackends } from '../extensions/cluster/backend/cli/open.ts';
 import { knownBackendBugs } from '../extensions/cluster/backend/fixture.ts';
 import { backendTarget } from '../extensions/cluster/backend/search/target.ts';
 

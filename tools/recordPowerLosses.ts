@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { openBackends } from '../extensions/cluster/backend/cli/open.ts';
+import { openBackends } from '../cli/backend/open.ts';
 import type { Operation, Sequence } from '../extensions/cluster/backend/model/operations.ts';
 import { runRound } from '../extensions/cluster/backend/search/round.ts';
 

@@ -36,7 +36,7 @@ const inMemory = ban(
  * order of its own comes after its parent.
  */
 export const folderOrders = {
-  extensions: ['host', 'server', 'simulation', 'cluster', 'systems', 'compare', 'operators', 'explore', 'fleet'],
+  extensions: ['host', 'server', 'simulation', 'cluster', 'systems', 'compare', 'operators', 'explore'],
   'extensions/host': ['processes', 'containers', 'network', 'disks', 'fileSystem'],
   'extensions/systems': [
     'history',
@@ -49,7 +49,7 @@ export const folderOrders = {
     'compose',
     'changes',
     'commands',
-    'cli',
+    'loading',
   ],
   'extensions/systems/stores': [
     'driver',
@@ -135,10 +135,8 @@ const rules: readonly Rule[] = [
   [['tools/**']],
 ];
 
-/** The parts of extensions that belong to the command line. */
-const commandLineParts = ['**/cli/**', 'fleet/**', '**/*.test.ts', '**/testing/**'].map(
-  (files) => `extensions/${files}`,
-);
+/** Tests of extensions run them through the command line too. */
+const extensionTests = ['extensions/**/*.test.ts', 'extensions/**/testing/**'];
 
 function ban(message: string, ...group: readonly string[]): Ban {
   return { group, message };
@@ -157,7 +155,7 @@ export function renderLayers(): string {
     const hidden = layer === 'extensions' ? [] : [privateParts(layer)];
     return override(includes, [...outer(layer, isTest ? 'extensions' : undefined), ...hidden, ...more]);
   });
-  overrides.push(override(commandLineParts, outer('cli')));
+  overrides.push(override(extensionTests, outer('cli')));
   const $schema = 'https://biomejs.dev/schemas/2.5.15/schema.json';
   return `${JSON.stringify({ $schema, overrides }, undefined, 2)}\n`;
 }

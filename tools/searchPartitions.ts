@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import fc from 'fast-check';
+import { unstagedBy } from '../cli/staging/confirm.ts';
 import { adapterOn } from '../extensions/cluster/local/adapter.ts';
 import { startCluster } from '../extensions/cluster/local/cluster.ts';
-import { unstagedBy } from '../extensions/cluster/staging/cli/confirm.ts';
 import { stageUnrehearsed } from '../extensions/cluster/staging/stage.ts';
 import { changeLeader, crash, createTable, fault, heal, load, replicate, wait } from '../model/commands/script.ts';
 import { plainCluster } from '../model/plainCluster.ts';

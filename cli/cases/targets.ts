@@ -11,8 +11,8 @@ export interface CaseTargetEntry {
 
 /** A line here gives a target `certify`, `doctor`, `generate`, `merge`, `promote`, `replay`, `validate` and every report. */
 export const caseTargets: CaseTargetEntry[] = [
-  { form: 'system:FILE', load: async () => await import('../../extensions/systems/cli/kind.ts') },
-  { form: 'backend:FOLDER', load: async () => await import('../../extensions/cluster/backend/cli/kind.ts') },
+  { form: 'system:FILE', load: async () => await import('../systems/kind.ts') },
+  { form: 'backend:FOLDER', load: async () => await import('../backend/kind.ts') },
 ];
 
 const schemeOf = (target: string): string => target.replace(/:.*/s, '');

@@ -2,8 +2,8 @@ import { resolve, sep } from 'node:path';
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import type { StoredBug } from '../../engine/index.ts';
-import type { OpenBuild } from '../../extensions/compare/cli/threadedBuild.ts';
 import { expectOldBugFolder, readOldBugs } from '../../reports/oldBugs/folder.ts';
+import type { OpenBuild } from '../compare/threadedBuild.ts';
 import { tuneForShortRun } from '../compiling.ts';
 import type { Io } from '../context.ts';
 import type { CustomOptions } from '../customProperties.ts';
@@ -66,8 +66,8 @@ export async function openWithBaseline(
   env: Io['env'],
 ): Promise<OpenTarget> {
   expectUndivided(options);
-  const { deterministicTarget, fitsThread } = await import('../../extensions/compare/cli/builds.ts');
-  const { openInThread } = await import('../../extensions/compare/cli/threadedBuild.ts');
+  const { deterministicTarget, fitsThread } = await import('../compare/builds.ts');
+  const { openInThread } = await import('../compare/threadedBuild.ts');
   const [spec, base] = [deterministicTarget(options.target, env), deterministicTarget(name, env)];
   const { profile } = options;
   const { without = [], release, hasSharedData = false } = given;

@@ -1,9 +1,5 @@
 import type { Command } from 'commander';
 import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index.ts';
-import { busyWorkers, queueJobs, withQueue } from '../../extensions/fleet/queue.ts';
-import { REDIS_VARIABLE, withRedis } from '../../extensions/fleet/redis.ts';
-import { CampaignStore } from '../../extensions/fleet/store.ts';
-import { CampaignWorker } from '../../extensions/fleet/worker.ts';
 import type { Profile } from '../../model/profile.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
@@ -16,6 +12,10 @@ import {
   withCustomProperties,
 } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
+import { busyWorkers, queueJobs, withQueue } from '../fleet/queue.ts';
+import { REDIS_VARIABLE, withRedis } from '../fleet/redis.ts';
+import { CampaignStore } from '../fleet/store.ts';
+import { CampaignWorker } from '../fleet/worker.ts';
 import {
   type DrawOptions,
   MOST_RUNS,

@@ -79,7 +79,7 @@ export function defineCertify(command: Command, context: Context): void {
     }
     const [, recording] = /^recording:(.+)/s.exec(options.target) ?? [];
     if (recording !== undefined && (await holdsHistories(recording))) {
-      const { certifyHistories } = await import('../../extensions/systems/cli/recording.ts');
+      const { certifyHistories } = await import('../systems/recording.ts');
       return context.exitWith(await certifyHistories(recording, command, context));
     }
     const isGiven = (option: string): boolean => (command.getOptionValueSource(option) ?? 'default') !== 'default';

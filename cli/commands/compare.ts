@@ -2,9 +2,6 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { isSharedDataSuite } from '../../engine/index.ts';
 import { recordBase } from '../../extensions/compare/bases.ts';
-import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../../extensions/compare/cli/builds.ts';
-import { Session } from '../../extensions/compare/cli/session.ts';
-import { comparisonText } from '../../extensions/compare/cli/text.ts';
 import { readAcceptedChanges } from '../../extensions/compare/files/accepted.ts';
 import { bugScenarios } from '../../extensions/compare/files/bugScenarios.ts';
 import { type ComparisonResult, failsUnchecked, type RecordedBase } from '../../extensions/compare/index.ts';
@@ -20,6 +17,9 @@ import { suiteNames } from '../../properties/questions/index.ts';
 import { counted, plain } from '../../reports/text.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withScenario } from '../cases/scenarioOption.ts';
+import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../compare/builds.ts';
+import { Session } from '../compare/session.ts';
+import { comparisonText } from '../compare/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
@@ -105,7 +105,7 @@ export function defineCompare(command: Command, context: Context): void {
   withUnconfined(withScenario(withNemesis(command)));
   withFormat(withProfile(withTime(withOwnDefaults(withDrawing(command))))).action(async (options: CompareOptions) => {
     if ([options.base, options.target].some((each) => each?.startsWith('system:'))) {
-      const { compareStores } = await import('../../extensions/systems/cli/compare.ts');
+      const { compareStores } = await import('../systems/compare.ts');
       context.exitWith(await compareStores(command, context));
     } else if (options.record === undefined) await compare(baseOf(command, options, context), options, context);
     else await record(options.record, options, context);

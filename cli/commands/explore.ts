@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
-import { searchAll, threadsFor } from '../../extensions/explore/cli/jobs.ts';
-import { allScopes } from '../../extensions/explore/cli/order.ts';
 import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
 import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { alignedTable, numeric } from '../../reports/formats/alignedTable.ts';
 import { type Context, print } from '../context.ts';
 import { exits } from '../exits.ts';
+import { searchAll, threadsFor } from '../explore/jobs.ts';
+import { allScopes } from '../explore/order.ts';
 import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { progressLine } from '../progress.ts';

@@ -2,7 +2,6 @@ import { chmodSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Command } from 'commander';
-import { driverNames, driverTest, storeLanguages, storeTest } from '../../extensions/systems/cli/init.ts';
 import { OutputError } from '../../fixtures/errors.ts';
 import { writeFileAtomically } from '../../fixtures/files.ts';
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
@@ -10,6 +9,7 @@ import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { type OutputOptions, withFormat } from '../options.ts';
+import { driverNames, driverTest, storeLanguages, storeTest } from '../systems/init.ts';
 
 type InitOptions = OutputOptions & { readonly to?: string };
 
@@ -98,7 +98,7 @@ function initBackup(folder: string, context: Context, format: InitOptions['forma
 
 /** A second compose file with a proposed block, and a test. */
 async function initCompose(file: string | undefined, folder: string, context: Context, format: InitOptions['format']) {
-  const { composeStart } = await import('../../extensions/systems/cli/initCompose.ts');
+  const { composeStart } = await import('../systems/initCompose.ts');
   const start = await composeStart(file, folder);
   const files = writeNew(folder, start.files);
   print(context, format, { files }, () => [...files.map((each) => `wrote ${each}`), ...start.advice].join('\n'));

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { Simulations } from '../../extensions/cluster/staging/cli/simulations.ts';
 import type { Replayable } from '../../fixtures/documents.ts';
 import { readReplayable } from '../../fixtures/read.ts';
 import { isCycle } from '../../properties/incidents.ts';
@@ -18,6 +17,7 @@ import { exitOf } from '../exits.ts';
 import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
 import { progressLine } from '../progress.ts';
 import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
+import { Simulations } from '../staging/simulations.ts';
 import { parseTarget } from '../targets/registry.ts';
 import { integerValue, profileValue } from '../values.ts';
 

@@ -1,13 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { mutants } from '../../adapters/mutants/catalog.ts';
-import { openServedBucket, type ServedBucket } from '../../extensions/server/cli/bucket.ts';
-import {
-  followsProcesses,
-  sharedTopology,
-  type TopologyOptions,
-  topologyOf,
-} from '../../extensions/server/cli/topology.ts';
 import type { Account } from '../../extensions/server/protocol/index.ts';
 import type { ServeOptions as ServerOptions } from '../../extensions/server/serve.ts';
 import { messageOf } from '../../fixtures/errors.ts';
@@ -21,6 +14,8 @@ import { namedAmong } from '../names.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile } from '../options.ts';
 import { DEFAULT_BUCKET, DEFAULT_REGION, S3_ACCESS_KEY_VARIABLE, S3_SECRET_KEY_VARIABLE } from '../s3Access.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
+import { openServedBucket, type ServedBucket } from '../serve/bucket.ts';
+import { followsProcesses, sharedTopology, type TopologyOptions, topologyOf } from '../serve/topology.ts';
 import { integerValue } from '../values.ts';
 
 type ServeOptions = OutputOptions &

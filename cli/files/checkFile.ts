@@ -37,7 +37,7 @@ import { expectedKeys, yamlKindOf } from './yamlKinds.ts';
  */
 export async function checkFile(path: string, options: ReadOptions, context: Context): Promise<CheckedFile> {
   if (/\.ya?ml,/i.test(path) && !existsSync(path))
-    return (await import('../../extensions/systems/cli/checkCompose.ts')).checkComposeFiles(path);
+    return (await import('../systems/checkCompose.ts')).checkComposeFiles(path);
   if (/\.jsonl(\.gz)?$/i.test(path) && (await holdsHistories(path))) {
     await (await import('../../extensions/systems/runner/readHistory.ts')).expectWholeHistory(path);
     return { kind: 'history' };
@@ -101,11 +101,11 @@ function noFlaws(): readonly [] {
 async function checkYaml(path: string, text: string, options: ReadOptions): Promise<CheckedFile> {
   const top = topOfYaml(text);
   if (['keep', 'backup', 'list', 'restore'].filter((key) => top.has(key)).length > 1)
-    return (await import('../../extensions/systems/cli/checkJob.ts')).checkJob(path, text);
+    return (await import('../systems/checkJob.ts')).checkJob(path, text);
   if (isStoreFile(top))
     return checkedAs((await import('../../extensions/systems/commands/file.ts')).storeFile, text, 'store');
   if (path !== '-' && !top.has('kind') && (top.has('services') || top.has('x-tabletproof')))
-    return (await import('../../extensions/systems/cli/checkCompose.ts')).checkCompose(path, text);
+    return (await import('../systems/checkCompose.ts')).checkCompose(path, text);
   if (top.get('kind') === 'tabletproof-accepted') return checkedAs(acceptedFile, text, 'accepted changes');
   const missing = missingRestoreFile(text, top);
   if (missing !== undefined) return missing;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { isWhole } from '../../adapters/testing/effort.ts';
-import { started } from '../../extensions/fleet/testing/processes.ts';
+import { started } from '../fleet/testing/processes.ts';
 import { tabletproof } from '../testing/judging.ts';
 
 const folder = tempFolder();

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { tempFolder } from '../../adapters/testing/cleanup.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
+import { loadModule } from '../../fixtures/loadModule.ts';
 import { exits } from '../exits.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
-import { loadModule } from './loadModule.ts';
 
 const folder = tempFolder();
 

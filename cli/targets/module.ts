@@ -2,12 +2,12 @@ import type { Adapter } from '../../adapters/adapter.ts';
 import { flawOfAdapter, isAdapter } from '../../adapters/module/form.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { messageOf } from '../../fixtures/errors.ts';
+import { loadModule } from '../../fixtures/loadModule.ts';
 import type { Profile } from '../../model/profile.ts';
 import { plain } from '../../reports/text.ts';
 import { UsageError } from '../errors.ts';
 import { unknownName } from '../names.ts';
 import { redactor } from '../secrets.ts';
-import { loadModule } from './loadModule.ts';
 import { withScenarioSources } from './scenarioSources.ts';
 import type { TargetKind } from './target.ts';
 

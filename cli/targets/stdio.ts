@@ -1,10 +1,10 @@
 import { type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
+import { argvOf, withoutOurs } from '../../adapters/stdio/commandLine.ts';
 import type { Profile } from '../../model/profile.ts';
 import { redactor, secretsIn } from '../../reports/redactor.ts';
 import type { Redact } from '../../reports/text.ts';
 import type { Io } from '../context.ts';
 import { integerValue } from '../values.ts';
-import { argvOf } from './commandLine.ts';
 import type { OpenTarget, TargetKind } from './target.ts';
 
 /** How long any one answer of a program may take, in milliseconds. */
@@ -54,9 +54,4 @@ async function connected(
   } catch (error) {
     throw error instanceof TargetError ? new TargetError(error.fault, redact(error.message)) : error;
   }
-}
-
-/** What the kit was told of other targets is none of the program's business. */
-export function withoutOurs(env: Io['env']): Io['env'] {
-  return Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('TABLETPROOF_')));
 }

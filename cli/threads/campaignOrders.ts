@@ -1,3 +1,4 @@
+import { endStrayChildren } from '../../adapters/module/strayHandles.ts';
 import {
   emptyTotals,
   interruption,
@@ -14,7 +15,6 @@ import type { Property } from '../../properties/questions/index.ts';
 import type { Io } from '../context.ts';
 import { type CustomOptions, customPropertiesFor } from '../customProperties.ts';
 import { campaignOn } from '../sharding/manifest.ts';
-import { endStrayChildren } from '../strayHandles.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget, TargetWishes } from '../targets/target.ts';
 import { profileValue } from '../values.ts';

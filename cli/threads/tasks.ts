@@ -14,9 +14,7 @@ function lazy<Given extends unknown[], Result>(load: () => Promise<(...given: Gi
   return async (...given: Given) => (await load())(...given);
 }
 
-export const searchWithProgress = lazy(
-  async () => (await import('../../extensions/explore/cli/order.ts')).searchWithProgress,
-);
+export const searchWithProgress = lazy(async () => (await import('../explore/order.ts')).searchWithProgress);
 export const expectAsOrdered = lazy(async () => (await import('./caseOrders.ts')).expectAsOrdered);
 export const openBuild = lazy(async () => (await import('./buildOrders.ts')).openBuild);
 export const executeOnBuild = lazy(async () => (await import('./buildOrders.ts')).executeOnBuild);

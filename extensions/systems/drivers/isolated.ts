@@ -33,7 +33,7 @@ class DriverProcess {
   #idle: NodeJS.Timeout | undefined;
 
   constructor() {
-    const args = unshareArguments([process.execPath, ...nodeArguments('../cli/driverProcess', import.meta.url)]);
+    const args = unshareArguments([process.execPath, ...nodeArguments('../loading/driverProcess', import.meta.url)]);
     const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
     // Unprivileged servers pass through it.
     chmodSync(folder, 0o711);

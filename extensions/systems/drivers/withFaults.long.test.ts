@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { unlessGone } from '../../host/processes/processTree.ts';
 import { Scope } from '../../host/processes/scope.ts';
-import { loadDriver } from '../cli/load.ts';
+import { loadDriver } from '../loading/load.ts';
 import { machineObstacle, membersIn } from './supply.ts';
 import { withNemesis } from './withFaults.ts';
 

@@ -1,0 +1,27 @@
+import type { Adapter } from '../../adapters/adapter.ts';
+import { isUndoableAction } from '../../adapters/starrocks/live/undoableActions.ts';
+import type { Fixture } from '../../fixtures/documents.ts';
+import type { ReplayResult } from '../../fixtures/replay.ts';
+import type { Profile } from '../../model/profile.ts';
+
+/** Whether a fixture alters tables on a running cluster that can carry out all of its commands. */
+export function altersOn(adapter: Adapter, { scenario: { commands } }: Fixture): boolean {
+  return (
+    !adapter.capabilities.has('virtualTime') &&
+    commands.some(isUndoableAction) &&
+    commands.every((command) => adapter.capabilities.has(command.do) && adapter.refusalOf?.(command) === undefined)
+  );
+}
+
+/** The model does not follow alters, so such a fixture is judged by what a client sees in the end. */
+export async function replayAlters(fixture: Fixture, adapter: Adapter, profile: Profile): Promise<ReplayResult> {
+  const { stageUnrehearsed } = await import('../../extensions/cluster/staging/stage.ts');
+  const { failures, run } = await stageUnrehearsed(adapter, fixture.scenario, { properties: [], profile });
+  if (failures.length > 0) return { verdict: 'fail', failures };
+  if (fixture.properties.length === 0 && run?.harm.level === 'healed') return { verdict: 'pass', failures };
+  return {
+    verdict: 'unknown',
+    failures,
+    reason: 'no promise was seen broken, but only cluster:FOLDER can tell whether its situation arose',
+  };
+}

@@ -1,0 +1,135 @@
+/** `compare` on two stores: it certifies each, repeats what seems to differ, and shows their tables side by side. */
+
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { Bench } from '../../extensions/systems/changes/bench.ts';
+import { type Differences, differencesOf } from '../../extensions/systems/changes/comparison.ts';
+import { storeComparison } from '../../extensions/systems/changes/sideBySide.ts';
+import type { StoreComparison } from '../../extensions/systems/changes/storeComparison.ts';
+import { withNemesis } from '../../extensions/systems/drivers/withFaults.ts';
+import { loadDriver } from '../../extensions/systems/loading/load.ts';
+import { jsonText } from '../../fixtures/write.ts';
+import { type Both, type Side, sides } from '../../model/util/sides.ts';
+import type { TargetChoices } from '../../reports/cases/kind.ts';
+import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
+import { USUAL_COLUMNS } from '../../reports/cases/terminal.ts';
+import { writeCaseReport } from '../../reports/cases/view.ts';
+import { expectReportFolder } from '../../reports/folder.ts';
+import { fittedTable } from '../../reports/formats/alignedTable.ts';
+import { pageHeader } from '../../reports/html/layout.ts';
+import { html, table } from '../../reports/html/markup.ts';
+import { pageOf } from '../../reports/html/page.ts';
+import { LONGEST_TEXT, markdown, markdownTable, plain } from '../../reports/text.ts';
+import { inert, wrapped } from '../../reports/wrapping.ts';
+import { searchOn } from '../cases/certify.ts';
+import { type Session, withSession } from '../cases/session.ts';
+import { type Context, print } from '../context.ts';
+import { UsageError } from '../errors.ts';
+import { exits } from '../exits.ts';
+import { expectOnly, type OutputOptions } from '../options.ts';
+import { SearchProgress } from '../progress.ts';
+import { kind } from './kind.ts';
+
+interface Options extends OutputOptions, Pick<TargetChoices, 'suite' | 'scenario' | 'nemesis' | 'length'> {
+  readonly base: string;
+  readonly target?: string;
+  readonly out: string;
+  readonly seed: number;
+  readonly runs?: number;
+  readonly time?: number;
+}
+
+const SCHEME = 'system:';
+const CHOICES = ['suite', 'scenario', 'nemesis', 'length'] as const;
+
+/** Of `--time`, each search gets this share, and the repeats get the rest. */
+const SEARCH_SHARE = 1 / 3;
+
+const NOT_REPEATED: Differences = { promises: [], cells: [], speeds: { base: [], target: [] }, slower: {} };
+
+const FILES = { page: 'comparison.html', summary: 'comparison.md', document: 'comparison.json' };
+
+const exitCodes = { violates: exits.violates, 'no worse': exits.conforms, unknown: exits.unknown };
+const tones = { violates: 'bad', 'no worse': 'good', unknown: 'warn' } as const;
+
+function namesOf({ base, target = '' }: Options): Both<string> {
+  if (![base, target].every((each) => each.startsWith(SCHEME) && each !== SCHEME))
+    throw new UsageError('to compare stores, write both --base and --target as system:FILE');
+  return { base: base.slice(SCHEME.length), target: target.slice(SCHEME.length) };
+}
+
+async function certified(side: Side, options: Options, session: Session, context: Context): Promise<CaseReport> {
+  const { seed, runs, time } = options;
+  const out = join(options.out, side);
+  const choices = Object.fromEntries(
+    CHOICES.flatMap((key) => (options[key] === undefined ? [] : [[key, options[key]]])),
+  );
+  const wishes = { target: options[side] ?? '', out, seed, runs, time: time && SEARCH_SHARE * time, choices };
+  const record = await searchOn(kind, namesOf(options)[side], wishes, session, context);
+  const report = caseReport(kind, record, { out, complete: true });
+  writeCaseReport(report);
+  return report;
+}
+
+function textOf(
+  { headline, legend, table: rows, remarks, verdictLine }: StoreComparison,
+  out: string,
+  columns: number,
+) {
+  const paragraph = (text: string): string => wrapped(plain(text, LONGEST_TEXT), 0, columns);
+  const last = [...[legend, ...remarks].map(paragraph), `report: ${join(out, FILES.page)}`, plain(verdictLine)];
+  return inert([paragraph(headline), fittedTable(...rows, columns), last.join('\n')].join('\n\n'));
+}
+
+function writeFiles(comparison: StoreComparison, out: string): void {
+  const { verdict, headline, legend, remarks, verdictLine } = comparison;
+  const [heads, rows] = comparison.table;
+  const links = sides.map((side) => html`<li><a href="${side}/report.html">The report on the ${side}</a></li>`);
+  const body = html`${pageHeader(tones[verdict], headline, [verdictLine])}<main class="compared">${table('Both stores', heads, rows)}
+    <p class="soft">${legend}</p>${remarks.map((remark) => html`<p>${remark}</p>`)}<ul>${links}</ul></main>`;
+  const escapedRows = rows.map((row) => row.map(markdown));
+  const blocks = [
+    `# ${markdown(headline)}`,
+    markdownTable(heads, escapedRows),
+    ...[legend, ...remarks, verdictLine].map(markdown),
+  ];
+  writeFileSync(join(out, FILES.page), pageOf(plain(verdictLine), body));
+  writeFileSync(join(out, FILES.summary), `${blocks.join('\n\n')}\n`);
+  writeFileSync(join(out, FILES.document), jsonText(comparison));
+}
+
+/** Compares the stores that the command names, and gives the exit code. */
+export async function compareStores(command: Command, context: Context): Promise<number> {
+  const startMs = performance.now();
+  expectOnly(command, ['base', 'target', 'out', 'format', 'seed', 'runs', 'time', ...CHOICES], 'stores');
+  const options = command.opts<Options>();
+  const { out, nemesis, time = Number.POSITIVE_INFINITY } = options;
+  const names = namesOf(options);
+  for (const side of sides) expectReportFolder(join(out, side));
+  // A mistake in the target's file should not wait for the search on the base.
+  const drivers = { base: await loadDriver(names.base), target: await loadDriver(names.target) };
+  // A run that is interrupted must not leave an earlier verdict beside its own reports.
+  for (const name of Object.values(FILES)) rmSync(join(out, name), { force: true });
+  return withSession(kind, async (session) => {
+    const base = await certified('base', options, session, context);
+    if (session.signal.aborted) return exits.interrupted;
+    const reports = { base, target: await certified('target', options, session, context) };
+    const isOver = (): boolean => session.signal.aborted || performance.now() > startMs + time;
+    const open = (side: Side) =>
+      Bench.open(withNemesis(drivers[side].open, nemesis, { target: names[side] }), { nemesis, isOver });
+    const progress = new SearchProgress(context.stderr, { startMs });
+    const records = { base: base.record, target: reports.target.record };
+    const repeat = () => differencesOf(records, { open, isOver, onStep: (text) => progress.show(text) });
+    const haveRun = sides.every((side) => records[side].result.totals !== undefined);
+    const comparison = storeComparison(
+      reports,
+      haveRun && !session.signal.aborted ? await progress.during(repeat) : NOT_REPEATED,
+    );
+    writeFiles(comparison, out);
+    print(context, options.format, comparison, () => textOf(comparison, out, context.stdout.columns || USUAL_COLUMNS));
+    return session.signal.aborted && comparison.verdict === 'unknown'
+      ? exits.interrupted
+      : exitCodes[comparison.verdict];
+  });
+}

@@ -1,0 +1,82 @@
+/**
+ * Opens a target `system:...` for a command such as `certify` or `replay`. It loads the driver, adds the faults that
+ * `--nemesis` or the replayed scenarios ask for, and starts the first system.
+ */
+
+import { durations } from '../../extensions/host/durations.ts';
+import { withNemesis } from '../../extensions/systems/drivers/withFaults.ts';
+import { type LoadedDriver, loadDriver } from '../../extensions/systems/loading/load.ts';
+import { type SearchedSystem, unopened } from '../../extensions/systems/runner/failedOpen.ts';
+import { openTarget } from '../../extensions/systems/runner/openTarget.ts';
+import { SelectionError } from '../../extensions/systems/runner/plan.ts';
+import { faults } from '../../extensions/systems/stores/faults/index.ts';
+import type { OpenOptions } from '../../reports/cases/kind.ts';
+import { UsageError } from '../errors.ts';
+
+/** The optional faults that steps name, wherever in the scenarios they stand. */
+function faultsOf(cases: readonly unknown[] = []): readonly string[] | undefined {
+  const text = JSON.stringify(cases);
+  const named = faults.filter(
+    ({ title, actions }) => title && actions.some(({ name }) => text.includes(`"do":"${name}"`)),
+  );
+  return named.length > 0 ? named.map(({ name }) => name) : undefined;
+}
+
+/** What the trial of a change takes over from the search. */
+interface Limits extends Pick<OpenOptions, 'nemesis'> {
+  readonly signal: AbortSignal | undefined;
+  readonly endMs: number;
+}
+
+/** Lets a target say what to change. The code for that is loaded only when it is asked. */
+function offeringChanges(
+  target: SearchedSystem,
+  seen: LoadedDriver['seen'],
+  { nemesis, signal, endMs }: Limits,
+): SearchedSystem {
+  const closeTarget = target.close?.bind(target);
+  let trying: Promise<unknown> = Promise.resolve();
+  const changesAfter: SearchedSystem['changesAfter'] = async (record, request) => {
+    const changes = await import('../../extensions/systems/changes/changes.ts');
+    const lastMs = Number.isFinite(endMs) ? endMs : performance.now() + durations.changes.trialsMs;
+    const isOver = (): boolean => signal?.aborted === true || performance.now() > lastMs;
+    const named = (name: string | undefined) =>
+      target.goals?.flatMap(({ cases }) => cases).find((each) => each.name === name)?.scenario;
+    const asking = changes.changesAfter(record, seen?.first, { ...request, nemesis, isOver, named });
+    trying = asking;
+    return asking;
+  };
+  // After an interrupt, the cluster of a trial is still being removed.
+  return Object.assign(target, { changesAfter, close: () => Promise.allSettled([trying]).then(closeTarget) });
+}
+
+/**
+ * Loads a driver and opens its first system.
+ * @throws TargetError if that cannot be opened, and the command has no verdict in which to say so.
+ */
+export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
+  const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
+  const { open: plain, backups, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
+  const nemesis = options.nemesis ?? faultsOf(options.cases);
+  const open = withNemesis(plain, nemesis, { target: name });
+  const properties = property?.map((id) => id.toUpperCase());
+  const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
+  // A few named scenarios would hardly use further systems, whose starts slow the first down.
+  const usesAllJobs = purpose === 'search' && jobs !== undefined && !options.scenario?.length;
+  const chosen = {
+    ...options,
+    suites: suite,
+    properties,
+    scenarios: options.scenario,
+    nemesis,
+    source,
+    firstSystems: usesAllJobs ? Math.min(options.jobs ?? jobs, jobs) : 1,
+    isOver,
+  };
+  const withChanges = (target: SearchedSystem) => offeringChanges(target, seen, { nemesis, signal, endMs });
+  return openTarget(open, backups, chosen, options.cases).then(withChanges, (error: unknown) => {
+    if (error instanceof SelectionError) throw new UsageError(error.message);
+    if (purpose === 'search' || purpose === 'replay') return unopened(error);
+    throw error;
+  });
+}
