@@ -16,10 +16,7 @@ function campaign(subject: SubjectName, build: Build, more: Partial<CampaignOpti
   return runCampaign(testCampaign({ adapter, suites: [subject], properties, runs: 40, length: 1, ...more }));
 }
 
-/** It needs a drop that takes effect in the last 5 ms of a clone, which the default runs seldom draw. */
-const missed: Race = 'frees the slots of a dropped table twice';
-
-const raceNames = Object.keys(races).filter((name): name is Race => name in races && name !== missed);
+const raceNames = Object.keys(races).filter((name): name is Race => name in races);
 
 test.each(sampled(raceNames, 4))('the default runs catch a store that %s', async (race) => {
   const { verdict, counterexamples } = await campaign(races[race], { race }, { bail: true });

@@ -1,6 +1,7 @@
 /** Runs the scenarios in which commands overlap, beside the usual ones, and counts them. */
 import { inScopeOf } from '../../properties/subjects.ts';
-import { nthRace, RACE_SOURCE, RACES_OF_A_RUN } from '../scenarios/races/races.ts';
+import { RACE_SOURCE, racesOfRun } from '../scenarios/races/races.ts';
+import type { SeenStep } from '../scenarios/races/scouting.ts';
 import { addRaces } from '../verdict/tally.ts';
 import type { CampaignContext } from './context.ts';
 import type { ScenarioTrial } from './trial.ts';
@@ -9,23 +10,17 @@ import { walkOptionsOf } from './walkOptions.ts';
 /** The races that belong to a run, counted from 1. None unless the target follows the timing of commands. */
 export function* racesOf({ options, totals, budget }: CampaignContext, run: number): Generator<ScenarioTrial[]> {
   if (options.adapter.followsTiming !== true) return;
-  const drawing = walkOptionsOf(options);
-  // It is learned anew in each run, so that any thread draws the same.
-  let writeMs: number | undefined;
-  for (let nth = (run - 1) * RACES_OF_A_RUN; nth < run * RACES_OF_A_RUN && !budget.isSearchOver; nth += 1) {
-    const race = nthRace({ ...drawing, writeMs }, options.suites, options.seed, nth);
-    if (race === undefined) return;
-    let hasOverlapped = false;
+  const races = racesOfRun(walkOptionsOf(options), options.suites, options.seed, run);
+  for (let next = races.next([]); !next.done && !budget.isSearchOver; ) {
+    const seen: SeenStep[] = [];
+    const hasOverlapped = (): boolean => seen.some(({ after }) => after.isOverlapped);
     const trial: ScenarioTrial = {
-      origin: { scenario: inScopeOf(options.suites, race), run, source: RACE_SOURCE },
+      origin: { scenario: inScopeOf(options.suites, next.value), run, source: RACE_SOURCE },
       isFurther: true,
-      steer: (_judge, before, after, _command, outcome) => {
-        hasOverlapped ||= after.isOverlapped === true;
-        if (outcome.kind === 'loaded' && !hasOverlapped) writeMs ??= after.nowMs - before.nowMs;
-        return undefined;
-      },
-      onChecked: () => addRaces(totals, { scenarios: 1, overlapped: Number(hasOverlapped) }),
+      follow: (_judge, before, after, command) => void seen.push({ command, before, after }),
+      onChecked: () => addRaces(totals, { scenarios: 1, overlapped: Number(hasOverlapped()) }),
     };
     yield [trial];
+    next = races.next(seen);
   }
 }

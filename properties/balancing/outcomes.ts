@@ -99,13 +99,19 @@ const mayBeShort = excuses<[step: Step, before: TabletView, after: TabletView]>(
 function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletView): void {
   if (!isMoved(step, after) || mayBeShort(say, step, before, after)) return;
   say.exercised();
-  const left = Tablets.completeRows(after).length;
+  const left = Tablets.completeRows(after).filter((row) => !isKnownDead(step, row)).length;
   if (left < after.replicationNum)
     about(say, after).violated(
       'replica removed too early',
       `${Tablets.describe(after)} is moved and has ${left} complete replicas`,
       factsOfStaleMark(step, after),
     );
+}
+
+/** A destination may crash unnoticed as its move ends. But a copy on a backend that was already shown as dead replaces nothing. */
+function isKnownDead({ before, after, ledger }: Step, { BackendId }: ReplicaStatusRow): boolean {
+  const isShownDead = [before, after].every((seen) => Cluster.backendWithId(seen, BackendId)?.alive === false);
+  return isShownDead && ledger.crashed.has(Cluster.backendName(before, BackendId));
 }
 
 /** Where no backend is free a lost replica makes room first (health.md#what-the-kit-demands). */

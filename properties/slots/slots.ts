@@ -116,12 +116,21 @@ function judgeEnds(step: Step, say: Say): void {
   }
 }
 
+/** The code of a cancelled clone may run on, and give its slots back once more when no task is shown any longer. */
+function freedWhileIdle({ before, after, isReal }: Step): readonly SlotsRow[] {
+  if (isReal === true || before.slots === after.slots) return [];
+  const wasAllFree = ({ PathHash, TotalSlots }: SlotsRow): boolean =>
+    before.slots.some(
+      (was) => was.PathHash === PathHash && was.AvailSlots === TotalSlots && was.TotalSlots === TotalSlots,
+    );
+  return after.slots.filter((path) => path.AvailSlots > path.TotalSlots && wasAllFree(path));
+}
+
 function judgeIdle(step: Step, say: Say): void {
   const hadTasks = step.before.running.length + step.after.ended.length > 0;
-  const hasBecomeIdle = hadTasks && !step.after.running.some((task) => Slots.areListedFor(step.profile, task));
-  if (!hasBecomeIdle) return;
-  say.exercised();
-  for (const held of step.after.slots) {
+  if (step.after.running.some((task) => Slots.areListedFor(step.profile, task))) return;
+  if (hadTasks) say.exercised();
+  for (const held of hadTasks ? step.after.slots : freedWhileIdle(step)) {
     if (held.AvailSlots === held.TotalSlots) continue;
     about(say, held).violated(
       Slots.areTakenByMoves(step, held, 0) ? Slots.takenByMoves : 'slot not released',

@@ -31,6 +31,8 @@ export const races = {
   'keeps the slots of a clone whose backend dies at its end': 'slots',
   'frees the slots of a dropped table twice': 'slots',
   'removes the source of a move after a write that the copy has missed': 'balancing',
+  'removes the source of a move whose destination has just died': 'balancing',
+  'finishes a move although its destination is shown as dead': 'balancing',
   'publishes a snapshot although OFF came during the upload': 'retention',
   'deletes the old snapshot a moment before the new one is whole': 'retention',
   'purges a snapshot that was made after the next ON': 'retention',

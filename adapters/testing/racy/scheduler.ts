@@ -115,7 +115,9 @@ export class Scheduler extends Tables {
     const { tablet, source, destination, row } = clone;
     const { race } = this.build;
     const isCurrent = (): boolean => this.#clones.get(tablet) === clone;
-    const areUp = (): boolean => source.backend.isUp && destination.isUp;
+    const isMove = row.Type === 'BALANCE';
+    const isBlind = isMove && race === 'finishes a move although its destination is shown as dead';
+    const areUp = (): boolean => source.backend.isUp && (destination.isUp || isBlind);
     const isLate = (): boolean => performance.now() > (row.Create ?? 0) + TIMEOUT_MS;
     do await sleep(1500);
     while (isCurrent() && areUp() && this.#stalled.has(destination.name) && !isLate());
@@ -128,6 +130,8 @@ export class Scheduler extends Tables {
     if (areUp()) return this.#finish(clone, { loads, version });
     this.#end(clone, 'CANCELLED', 'a backend has died');
     if (race === 'keeps the slots of a clone whose backend dies at its end') this.#take(clone, 1);
+    if (race === 'removes the source of a move whose destination has just died' && isMove && source.backend.isUp)
+      this.#remove(tablet, source);
   }
 
   #finish(clone: Clone, copied: Pick<Replica, 'loads' | 'version'>): void {

@@ -2,6 +2,7 @@
  * Short scenarios about races on replicated tablets. Each sets some work of the system going, meets it with a few commands at once, and
  * then reads what has come of that.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { carriesOut } from '../../../adapters/adapter.ts';
 import {
   addBackend,
@@ -17,16 +18,12 @@ import {
   wait,
 } from '../../../model/commands/script.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
-import type { Command, CreateTable, Scenario } from '../../../model/scenario.ts';
+import type { Command, CreateTable, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../../properties/questions/index.ts';
 import { oneByWeight, oneIn, oneOf, type Random, shuffled } from '../random.ts';
 import type { PlanOptions } from '../walking/plan.ts';
-import { together, untilChange, watching } from './timing.ts';
-
-export interface RaceOptions extends PlanOptions {
-  /** How long a write has taken in an earlier scenario. */
-  readonly writeMs?: number | undefined;
-}
+import { type Ends, type Moment, type Race, type SeenStep, type Series, Sight } from './scouting.ts';
+import { drawShuffle, together, untilChange, watching } from './timing.ts';
 
 /** What the system is given to do before the commands meet it. */
 export type Work = 'none' | 'catching up' | 'replacing' | 'moving';
@@ -34,62 +31,97 @@ export type Work = 'none' | 'catching up' | 'replacing' | 'moving';
 /** Balancers get so long to begin, since they wait for statistics. */
 const BALANCING_SECONDS = 150;
 
-/** @param works those that matter to the subjects which are judged, each as often as it is to be drawn. */
-export function raceOnTablets(
-  options: RaceOptions,
-  random: Random,
-  works: readonly Work[],
-): Pick<Scenario, 'topology' | 'commands'> {
-  const work = oneOf(random, works);
-  const count = work === 'replacing' ? 4 + random.below(2) : oneOf(random, [3, 3, 4]);
-  const topology = plainCluster(count);
-  const draft = new Draft(
-    options,
-    random,
-    topology.backends.map(({ name }) => name),
-    work,
-  );
-  draft.begin();
-  draft.meet();
-  if (oneIn(random, 3)) draft.meet();
-  draft.end();
-  return { topology, commands: draft.commands };
+/** Races without end. Where the system has work to do, they all begin alike, and a scout comes first. */
+export function* racesOnTablets(options: PlanOptions, random: Random, work: Work): Series {
+  if (work === 'none') return yield* racesWithoutWork(options, random);
+  const opening = Draft.begun(options, random, work);
+  const sight = yield* opening.scouted();
+  for (let moment = sight.drawMoment(random); moment !== undefined; moment = sight.drawMoment(random)) {
+    const draft = opening.copy();
+    draft.aim(sight, moment);
+    yield draft.ended(sight);
+  }
+  // The system has done nothing. A balancer may have more to do after another opening.
+  yield* racesOnTablets(options, random, work === 'moving' ? work : 'none');
+}
+
+function* racesWithoutWork(options: PlanOptions, random: Random): Series {
+  for (;;) {
+    const draft = Draft.begun(options, random, 'none');
+    draft.meet();
+    yield draft.ended();
+  }
 }
 
 const restart = (backend: string): Command => ({ do: 'restartBackend', backend });
 
+const drop: Command = { do: 'dropTable', table: 't1' };
+
+function drawTable(random: Random, work: Work): CreateTable {
+  const writeQuorum = oneIn(random, 4) ? oneOf(random, work === 'none' ? ['ONE', 'ALL'] : ['ONE']) : undefined;
+  return {
+    do: 'createTable',
+    table: 't1',
+    replicationNum: work === 'moving' ? oneOf(random, [1, 2, 2, 3]) : 3,
+    ...(writeQuorum !== undefined && { writeQuorum }),
+    partitions: work === 'none' && oneIn(random, 4) ? ['p1', 'p2'] : ['p1'],
+    buckets: oneOf(
+      random,
+      { none: [1, 1, 2], 'catching up': [1, 2, 6, 6], replacing: [1, 2, 8], moving: [4, 8, 12] }[work],
+    ),
+  };
+}
+
 class Draft {
-  readonly commands: Command[] = [];
-  readonly #options: RaceOptions;
+  readonly #commands: Command[] = [];
+  readonly #options: PlanOptions;
   readonly #random: Random;
-  readonly #backends: string[];
   readonly #work: Work;
+  readonly #topology: Topology;
   readonly #table: CreateTable;
+  #backends: string[];
   /** The commands that end the faults which are in force. */
-  readonly #remedies = new Map<string, Command>();
+  #remedies = new Map<string, Command>();
+  /** The backends of the clone that the commands meet. */
+  #ends: Ends | undefined;
   #loads = 0;
 
-  constructor(options: RaceOptions, random: Random, backends: string[], work: Work) {
+  static begun(options: PlanOptions, random: Random, work: Work): Draft {
+    const topology = plainCluster(work === 'replacing' ? 4 + random.below(2) : oneOf(random, [3, 3, 4]));
+    const draft = new Draft(options, random, work, topology, drawTable(random, work));
+    draft.#begin();
+    return draft;
+  }
+
+  constructor(options: PlanOptions, random: Random, work: Work, topology: Topology, table: CreateTable) {
     this.#options = options;
     this.#random = random;
-    this.#backends = backends;
     this.#work = work;
-    const writeQuorum = oneIn(random, 4) ? oneOf(random, work === 'none' ? ['ONE', 'ALL'] : ['ONE']) : undefined;
-    this.#table = {
-      do: 'createTable',
-      table: 't1',
-      replicationNum: work === 'moving' ? oneOf(random, [1, 2, 2, 3]) : 3,
-      ...(writeQuorum !== undefined && { writeQuorum }),
-      partitions: work === 'none' && oneIn(random, 4) ? ['p1', 'p2'] : ['p1'],
-      buckets: oneOf(
-        random,
-        { none: [1, 1, 2], 'catching up': [1, 2, 6, 6], replacing: [1, 2, 8], moving: [4, 8, 12] }[work],
-      ),
-    };
+    this.#topology = topology;
+    this.#table = table;
+    this.#backends = topology.backends.map(({ name }) => name);
+  }
+
+  copy(): Draft {
+    const copy = new Draft(this.#options, this.#random, this.#work, this.#topology, this.#table);
+    copy.#commands.push(...this.#commands);
+    copy.#backends = [...this.#backends];
+    copy.#remedies = new Map(this.#remedies);
+    copy.#loads = this.#loads;
+    return copy;
+  }
+
+  /** Watches the work, and then sends the usual commands one by one to see how long they take. */
+  *scouted(): Generator<Race, Sight, readonly SeenStep[]> {
+    const scout = this.copy();
+    const watch = watching(this.#patienceSeconds(), 12, drawShuffle(this.#random));
+    const backend = this.#backend();
+    scout.#add(watch, scout.#load(), query, crash(backend), restart(backend), drop);
+    return new Sight(watch, yield { topology: this.#topology, commands: scout.#commands });
   }
 
   /** Makes the table, and the trouble that sets the work going. */
-  begin(): void {
+  #begin(): void {
     const random = this.#random;
     if (this.#work === 'none' && oneIn(random, 12))
       this.#add(...together(random, [this.#table, ...(oneIn(random, 2) ? [this.#table] : this.#drawn(1))]));
@@ -107,24 +139,68 @@ class Draft {
     if (this.#work === 'moving') this.#add(this.#addBackend());
   }
 
-  /** Waits until the work is about to change something, or just has, and then sends a few commands at once. */
-  meet(): void {
+  /** Waits until the work is about to make this change, or just has, and then strikes at the table and the backends that it involves. */
+  aim(sight: Sight, moment: Moment): void {
     const random = this.#random;
-    const isAlone = this.#work === 'none';
-    if (!isAlone)
-      this.#add(untilChange(random, this.#patienceSeconds(), this.#table.buckets > 2 ? 12 : 6, this.#options.writeMs));
-    const count = oneOf(random, isAlone ? [2, 2, 3, 3, 4] : [1, 1, 1, 2, 2, 3]);
-    const first = oneIn(random, isAlone ? 4 : 1) ? this.#drawn(1) : [this.#load()];
+    this.#ends = moment.ends.length === 0 ? undefined : oneOf(random, moment.ends);
+    const stall = this.#ends && ({ do: 'stallClones', backend: this.#ends.destination, on: true } as const);
+    const meeting = oneIn(random, 4) ? this.#drawn(1 + random.below(3)) : this.#blow();
+    if (stall === undefined || !this.#isAble(stall) || !oneIn(random, 6)) {
+      this.#add(sight.waitFor(random, moment, meeting[0]), ...together(random, meeting));
+      return;
+    }
+    // A clone that is held up is still in flight when the system notices a crash, however quick it is otherwise.
+    const noticing = watching(this.#noticingSeconds(), 12);
+    this.#add(sight.waitUntil(moment), stall, ...meeting, noticing, { ...stall, on: false });
+  }
+
+  /** Sends a few commands at once. If the system has work, they come close to one of its next changes. */
+  meet(sight?: Sight): void {
+    const random = this.#random;
+    const count = oneOf(random, sight === undefined ? [2, 2, 3, 3, 4] : [1, 1, 1, 2, 2, 3]);
+    const first = sight !== undefined || oneIn(random, 4) ? this.#drawn(1) : [this.#load()];
+    if (sight !== undefined) this.#add(untilChange(random, this.#patienceSeconds(), sight.durationMsOf(first[0])));
     this.#add(...together(random, [...first, ...this.#drawn(count - 1)]));
   }
 
+  /** What most often outdates a decision of the work in flight: newer data, a backend that goes or returns, a table that goes. */
+  #blow(): readonly Command[] {
+    const { source = this.#backend(), destination = this.#backend() } = this.#ends ?? {};
+    const either = oneOf(this.#random, [source, destination]);
+    const write = this.#load();
+    const weighted: readonly (readonly [readonly Command[], number])[] = [
+      [[write], 5],
+      [[crash(destination)], 4],
+      [[crash(source)], 2],
+      [[crash(either), restart(either)], 2],
+      [[write, crash(either)], 1],
+      [[fault('failWrites', either), write], 1],
+      [[drop], 4],
+      [[drop, this.#table], 1],
+      [[query], 1],
+      ...[...this.#remedies.values()].map((remedy) => [[remedy], 3] as const),
+    ];
+    const able = weighted.filter(([commands]) => commands.every((command) => this.#isAble(command)));
+    const blows = able.map(([commands, weight]) => ({ commands, weight }));
+    return blows.length === 0 ? [] : oneByWeight(this.#random, blows).commands.map((command) => this.#noted(command));
+  }
+
+  /** The race, at times with a second meeting. */
+  ended(sight?: Sight): Race {
+    if (oneIn(this.#random, 4)) this.meet(sight);
+    this.#end();
+    return { topology: this.#topology, commands: this.#commands };
+  }
+
   /** Reads at once, and again when the work is done. Each replica is read by itself, if need be by crashing the others. */
-  end(): void {
+  #end(): void {
     const random = this.#random;
     const { profile } = this.#options;
-    if (this.commands.some((command) => command.do === 'dropTable') && oneIn(random, 2)) this.#add(this.#table);
+    // What the work does during a command is judged more leniently, so it mostly gets a wait to itself, while the faults last.
+    if (this.#work !== 'none' && oneIn(random, 4)) this.#add(query);
+    if (this.#work !== 'none' && !oneIn(random, 4)) this.#add(watching(30, 6));
+    if (this.#commands.some((command) => command.do === 'dropTable') && oneIn(random, 2)) this.#add(this.#table);
     this.#add(query);
-    if (this.#work !== 'none' && oneIn(random, 2)) this.#add(watching(30, 6), query);
     this.#add(...this.#endFaults());
     if (this.#work !== 'none') this.#add(watching(this.#patienceSeconds(), 12), wait(10_000), query);
     if (oneIn(random, this.#work === 'none' ? 20 : 4))
@@ -144,12 +220,17 @@ class Draft {
     return Math.ceil((toleranceMs + timeoutMs + 3 * repairDelayMs + 3 * checkerIntervalMs) / 1000) + 30;
   }
 
+  #noticingSeconds(): number {
+    const { heartbeatIntervalMs, heartbeatRetryTimes } = this.#options.profile;
+    return Math.ceil((heartbeatIntervalMs * (heartbeatRetryTimes + 1)) / 1000);
+  }
+
   #isAble(command: Command): boolean {
     return carriesOut(this.#options, command);
   }
 
   #add(...commands: readonly Command[]): void {
-    this.commands.push(...commands.filter((command) => this.#isAble(command)));
+    this.#commands.push(...commands.filter((command) => this.#isAble(command)));
   }
 
   /** One command that the target takes; none if it takes none of them. */
@@ -176,7 +257,7 @@ class Draft {
       [this.#crash(), 12],
       [this.#failWrites(), 3],
       ...(remedies.length === 0 ? [] : [[oneOf(random, remedies), 8] as const]),
-      [{ do: 'dropTable', table: 't1' }, 5],
+      [drop, 5],
       [
         { do: 'alterWriteQuorum', table: 't1', writeQuorum: oneOf(random, ['ONE', 'MAJORITY', 'ALL']) },
         this.#work === 'none' ? 3 : 1,
@@ -192,7 +273,7 @@ class Draft {
 
   /** Remembers what the command leaves behind. */
   #noted(command: Command): Command {
-    for (const [key, remedy] of this.#remedies) if (remedy === command) this.#remedies.delete(key);
+    for (const [key, remedy] of this.#remedies) if (isDeepStrictEqual(remedy, command)) this.#remedies.delete(key);
     if (command.do === 'addBackend') this.#backends.push(command.backend);
     if (command.do === 'crashBackend') this.#remedies.set(`crash ${command.backend}`, restart(command.backend));
     if ('on' in command && command.on && 'backend' in command)
@@ -206,8 +287,9 @@ class Draft {
     return remedies.length > 1 && this.#isAble(heal) ? [heal] : remedies;
   }
 
-  /** Mostly one that has no fault yet. */
+  /** Mostly one that the work involves, or else one that has no fault yet. */
   #backend(): string {
+    if (this.#ends !== undefined && !oneIn(this.#random, 3)) return oneOf(this.#random, Object.values(this.#ends));
     const struck = [...this.#remedies.values()].flatMap((remedy) => ('backend' in remedy ? remedy.backend : []));
     const sound = this.#backends.filter((backend) => !struck.includes(backend));
     return oneOf(this.#random, sound.length > 0 && !oneIn(this.#random, 8) ? sound : this.#backends);

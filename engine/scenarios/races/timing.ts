@@ -15,27 +15,44 @@ export function together(random: Random, commands: readonly Command[]): readonly
   });
 }
 
+/** A wait of at most so many seconds that ends close to one of the system's next few changes, which nobody has seen yet. */
+export function untilChange(random: Random, seconds: number, commandMs: number): Command {
+  const change = 1 + random.below(1 + random.below(6));
+  return timed({ do: 'advance', seconds }, { change, offsetMs: drawOffsetMs(random, commandMs, 0) || undefined });
+}
+
 /**
- * A wait of at most so many seconds that ends close to one of the system's next changes.
+ * How long after a change a command begins.
  *
- * @param commandMs how long a command takes, if that is known. To take effect just before a change, it must begin about so long before.
+ * @param commandMs how long the command takes. To take effect just before the change, it must begin about so long before.
+ * @param calmMs how long it is from there to the next change.
  */
-export function untilChange(random: Random, seconds: number, most: number, commandMs = 0): Command {
-  const change = 1 + random.below(1 + random.below(most));
+export function drawOffsetMs(random: Random, commandMs: number, calmMs: number): number {
   const anyMs = 1 + random.below(oneOf(random, [4, 12, 40, 200]));
-  const wholeMs = Math.min(LONGEST_LEAD_MS, commandMs || anyMs);
-  const partMs = 1 + random.below(wholeMs);
-  // The command then ends just before the change, a little earlier, or after it.
-  const leadsMs = [wholeMs + 1, wholeMs + 1, wholeMs + partMs, partMs];
-  const offsetMs = oneOf(random, [0, 0, -1, -1, ...leadsMs.map((ms) => -ms), -anyMs, anyMs]);
-  return timed({ do: 'advance', seconds }, { change, offsetMs: offsetMs || undefined, shuffle: drawShuffle(random) });
+  const wholeMs = Math.min(LONGEST_LEAD_MS, commandMs);
+  const endsJustBefore = -wholeMs - 1;
+  const endsEarlier = -wholeMs - anyMs;
+  const spansIt = -1 - random.below(Math.max(1, wholeMs));
+  const halfway = Math.floor(Math.min(LONGEST_LEAD_MS, calmMs / 2));
+  return oneOf(random, [
+    endsJustBefore,
+    endsJustBefore,
+    endsJustBefore,
+    endsEarlier,
+    spansIt,
+    spansIt,
+    0,
+    0,
+    anyMs,
+    halfway,
+  ]);
 }
 
 /** A wait in which each of the next changes is judged, so that a promise which is broken only for a moment is seen. */
-export function watching(seconds: number, changes: number): Command {
-  return timed({ do: 'advance', seconds }, { change: changes });
+export function watching(seconds: number, changes: number, shuffle?: number): Command {
+  return timed({ do: 'advance', seconds }, { change: changes, shuffle });
 }
 
-function drawShuffle(random: Random): number | undefined {
+export function drawShuffle(random: Random): number | undefined {
   return oneIn(random, 2) ? 1 + random.below(1000) : undefined;
 }
