@@ -72,7 +72,7 @@ export function findingsOf(result: CampaignResult, setting: Setting): Findings {
       commands: commandsFor({ path, worst, slow }, setting.named, result, counterexample.property),
     };
   });
-  return { ...setting, result, stories, causes: causesOf(stories) };
+  return { ...setting, result, stories, causes: causesOf(stories, result.bailed) };
 }
 
 /** The causes that are not known deviations. */

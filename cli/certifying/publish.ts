@@ -73,7 +73,7 @@ function printFindings(findings: Findings, isSaved: boolean, options: ReportingO
   const stories = findings.stories.map((story) => (isSaved ? story : { ...story, commands: [] }));
   const printing = { ...options, page: isSaved ? 'report.md' : undefined, earlier: 0, colors: colorsOf(io) };
   print(io, options.format, reportOf(findings.result, findings.complete), () =>
-    certificateText({ ...findings, stories, causes: causesOf(stories) }, printing),
+    certificateText({ ...findings, stories, causes: causesOf(stories, findings.result.bailed) }, printing),
   );
 }
 

@@ -22,6 +22,8 @@ export interface CampaignContext {
   readonly budget: Budget;
   /** The keys of the findings that are shrunk already. */
   readonly shrunk: Set<string>;
+  /** While the only failure of a campaign is shrunk: the others that its candidates show. */
+  readonly rivals?: { offer(other: ScenarioFinding): void; shorterThan(length: number): ScenarioFinding | undefined };
 }
 
 /** The context of a campaign or a job that begins now. */

@@ -46,7 +46,10 @@ export interface CampaignOptions extends Campaign {
   readonly onUntried?: (remark: string) => void;
   /** The first finding that counts against the target ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
-  /** Only the first failure is shrunk, and hastily unless a budget is given. Others that are met on the way stay as they were found. */
+  /**
+   * Only the first failure is shrunk, and hastily unless a budget is given. Others that are met on the way stay as they were found.
+   * With `bail`, that is the default on a virtual clock.
+   */
   readonly shrinksOnlyFirst?: boolean;
   readonly onProgress?: (progress: Progress) => void;
   /** Called before each scenario of the search and each fixed one, but not while shrinking. */

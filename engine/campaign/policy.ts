@@ -43,6 +43,8 @@ interface ClockPolicy {
 interface ClosingPolicy {
   /** How long all shrinking may take after `bail` has ended the search. */
   readonly afterBailMs: number;
+  /** Whether one failure is shrunk, and the others stay as they were found. */
+  readonly shrinksOnlyFirst: boolean;
   /** Whether findings are confirmed on a fresh process. Only those are then worth the runs that measure their harm. */
   readonly confirmsAfresh: boolean;
   /** The part of a time limit that search and shrinking leave for that confirmation. */
@@ -52,13 +54,22 @@ interface ClosingPolicy {
 /** How a campaign spends its time on one kind of target. */
 export type Policy = CostPolicy & ClockPolicy & ClosingPolicy;
 
-const usualClosing: ClosingPolicy = { afterBailMs: 30_000, confirmsAfresh: false, confirmingMs: 0 };
-
 /** The policy for the target of a campaign. */
 export function policyFor(options: CampaignOptions): Policy {
   const { stepping } = options.adapter;
-  const usual = { ...byCost(options), ...byClock(options), ...usualClosing };
+  const usual = { ...byCost(options), ...byClock(options), ...usualClosing(options) };
   return stepping === undefined ? usual : { ...usual, ...inSimulation(options, stepping) };
+}
+
+/** Where runs repeat, shrinking after `bail` is bounded by work and not by the clock, so that a busy machine gives the same result. */
+function usualClosing({ adapter, bail, shrinksOnlyFirst }: CampaignOptions): ClosingPolicy {
+  const isCounted = adapter.capabilities.has('virtualTime') && adapter.stepping === undefined;
+  return {
+    afterBailMs: isCounted ? Infinity : 30_000,
+    shrinksOnlyFirst: shrinksOnlyFirst ?? (isCounted && bail === true),
+    confirmsAfresh: false,
+    confirmingMs: 0,
+  };
 }
 
 function byCost(options: CampaignOptions): CostPolicy {

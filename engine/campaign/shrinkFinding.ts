@@ -107,8 +107,8 @@ async function shortestOf(
   // Other failures that a candidate shows are kept, and shrunk later.
   const weigh = weighing(options, totals);
   const onOther = (other: ScenarioFinding): void => {
-    if (options.shrinksOnlyFirst !== true && isNews(totals, other))
-      keep(options, totals, weigh(asChecked(options, other)));
+    context.rivals?.offer(other);
+    if (!policy.shrinksOnlyFirst && isNews(totals, other)) keep(options, totals, weigh(asChecked(options, other)));
   };
   const likely = reference === undefined ? {} : { reference };
   const minimizing = {
@@ -118,7 +118,8 @@ async function shortestOf(
     known,
     properties: judged,
     executions,
-    isHasty: options.shrinksOnlyFirst === true && options.shrinkExecutions === undefined && policy.repeatsExactly,
+    hasShorter: (length: number) => context.rivals?.shorterThan(length) !== undefined,
+    isHasty: policy.shrinksOnlyFirst && options.shrinkExecutions === undefined && policy.repeatsExactly,
     endMs,
     onBetter,
     onOther,

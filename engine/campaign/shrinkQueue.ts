@@ -15,7 +15,8 @@ import { putInOrder } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import type { CampaignContext } from './context.ts';
 import { isWorthShrinking, keep } from './findings.ts';
-import { shrinkFinding, withoutShrinking } from './shrinkFinding.ts';
+import { withoutShrinking } from './shrinkFinding.ts';
+import { shrinkWithRival } from './shrinkFirst.ts';
 import { retryUnconfirmed } from './tester.ts';
 
 /** The findings of one campaign that still have to be shrunk. */
@@ -48,7 +49,7 @@ export class ShrinkQueue {
     this.#reportProgress(found, { property, kind });
     if (options.pool !== undefined && !budget.isInterrupted)
       this.#note(found, await options.pool.run({ do: 'shrink', found }, endMs));
-    else this.#note(found, { counterexamples: [await shrinkFinding(this.#context, found, endMs)], found: [] });
+    else this.#note(found, { counterexamples: await shrinkWithRival(this.#context, found, endMs), found: [] });
   }
 
   #waiting(): readonly ScenarioFinding[] {
@@ -70,15 +71,18 @@ export class ShrinkQueue {
     yield worthy;
     // By now the caller has shrunk them, and `#outcomes` has their results.
     for (const { counterexamples, found } of all.flatMap((each) => this.#outcomes.get(each) ?? [])) {
-      for (const counterexample of counterexamples) putInPlace(totals.counterexamples, counterexample);
+      for (const counterexample of counterexamples) {
+        putInPlace(totals.counterexamples, counterexample);
+        if (counterexample.shrinkExecutions > 0) shrunk.add(findingKey(counterexample));
+      }
       for (const other of found) keep(options, totals, other);
     }
   }
 
   #worthyAmong(all: readonly ScenarioFinding[]): readonly ScenarioFinding[] {
-    const { options, shrunk } = this.#context;
+    const { options, policy, shrunk } = this.#context;
     const worthy = all.filter((found) => isWorthShrinking(options, found));
-    if (options.shrinksOnlyFirst !== true) return worthy;
+    if (!policy.shrinksOnlyFirst) return worthy;
     // The earliest failure of a run is nearest to its cause.
     const inOrder = worthy.toSorted((one, other) => one.run - other.run || one.failure.index - other.failure.index);
     return shrunk.size > 0 ? [] : inOrder.slice(0, 1);
@@ -104,7 +108,9 @@ export class ShrinkQueue {
   }
 }
 
+/** Shrinking one finding may have ended with another, whose own unshrunk counterexample must not replace that. */
 function putInPlace(counterexamples: Counterexample[], next: Counterexample): void {
   const nth = counterexamples.findIndex((each) => findingKey(each) === findingKey(next));
+  if (next.shrinkExecutions === 0 && (counterexamples[nth]?.shrinkExecutions ?? 0) > 0) return;
   counterexamples[nth < 0 ? counterexamples.length : nth] = next;
 }

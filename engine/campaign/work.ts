@@ -18,7 +18,7 @@ import { newContext } from './context.ts';
 import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
 import { racesOf } from './races.ts';
-import { shrinkFinding } from './shrinkFinding.ts';
+import { shrinkWithRival } from './shrinkFirst.ts';
 import { naming } from './steering/circumstances.ts';
 import { chooserOf, type Generation } from './steering/generation.ts';
 import { type Ended, Pausing } from './steering/pauses.ts';
@@ -39,7 +39,7 @@ export async function runJob(
   totals = emptyTotals(),
 ): Promise<Tally> {
   const context = newContext(options, endMs, totals);
-  if (job.do === 'shrink') totals.counterexamples.push(await shrinkFinding(context, job.found, endMs));
+  if (job.do === 'shrink') totals.counterexamples.push(...(await shrinkWithRival(context, job.found, endMs)));
   else if (job.do === 'law') await askAboutLaw(context, job);
   else await testAll(scenarioTester(context), generatedScenarios(context, job));
   return tallyOf(totals);

@@ -8,7 +8,7 @@ import { sourceOf } from '../scenarios/seeded.ts';
 import { walk } from '../scenarios/walk.ts';
 import type { WalkOptions } from '../scenarios/walking/plan.ts';
 import { candidatesOf } from './candidates/positions.ts';
-import { shrinking } from './candidates/shrink.ts';
+import { shrinking, shrinkingWithTiming } from './candidates/shrink.ts';
 import { simplerTopologies } from './candidates/simpler/simplerTopologies.ts';
 import { shrinkingInSteps } from './candidates/stepped.ts';
 
@@ -21,6 +21,8 @@ export interface ScenarioOptions extends WalkOptions {
   readonly ownCommands?: fc.Arbitrary<OwnCommand> | undefined;
   /** With true, shrinking never leaves a command without what it needs, such as a load without its table. */
   readonly keepsSense?: boolean;
+  /** With true, shrinking also moves commands to other moments of the target's own work. For adapters with `fakeTimers`. */
+  readonly followsTiming?: boolean | undefined;
 }
 
 /**
@@ -37,7 +39,8 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
   constructor(options: ScenarioOptions, draw = (random: Random): Scenario => walk(options, random)) {
     super();
     this.#draw = draw;
-    this.#strategy = options.isDense === true ? shrinkingInSteps : shrinking;
+    const usual = options.followsTiming === true ? shrinkingWithTiming : shrinking;
+    this.#strategy = options.isDense === true ? shrinkingInSteps : usual;
     this.#own = options.ownCommands;
     this.#keepsSense = options.keepsSense === true;
   }

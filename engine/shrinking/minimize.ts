@@ -15,7 +15,7 @@ import { budgetFor } from './budget.ts';
 import type { MinimizeOptions } from './options.ts';
 
 /** The last searches of the shrinker try a thousand candidates to save one command, which nobody at a keyboard wants to wait for. */
-const haste = { commands: 8, executionsInVain: 150 };
+export const haste = { commands: 8, executionsInVain: 150 };
 
 /** Shrinks what was found and tells it as a counterexample. */
 export async function minimize(found: ScenarioFinding, options: MinimizeOptions): Promise<Counterexample> {
@@ -71,15 +71,18 @@ async function shrinkScenario(
     ...drawn,
     ownCommands,
     keepsSense: true,
+    followsTiming: adapter.followsTiming,
     isDense: adapter.stepping !== undefined,
   });
   const { most, isPromising, limitMs } = budgetFor(start, found, options);
   const endMs = Math.min(options.endMs ?? never, performance.now() + limitMs);
   let inVain = 0;
   let { failure } = found;
+  const isWorthNoSearch = (length: number): boolean =>
+    length <= haste.commands || options.hasShorter?.(length) === true;
   const isGoodEnough = (length: number): boolean =>
     length <= (options.shortEnough ?? 0) ||
-    (options.isHasty === true && length <= haste.commands && inVain >= haste.executionsInVain);
+    (options.isHasty === true && inVain >= haste.executionsInVain && isWorthNoSearch(length));
   const shrunk = await shrink(withoutContext(start), {
     ...{ arbitrary, executions: options.executions, atOnce: most },
     isDone: ({ commands }) => isGoodEnough(commands.length) || isOver(endMs),

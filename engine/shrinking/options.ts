@@ -25,6 +25,8 @@ export interface MinimizeOptions {
   readonly shortEnough?: number;
   /** Shrinking also ends when the scenario is short already, and many candidates in a row have been in vain. */
   readonly isHasty?: boolean;
+  /** Whether another failure is known that takes fewer commands. To a hasty search, any length is short enough then. */
+  readonly hasShorter?: (length: number) => boolean;
   /** Whether to leave out the trace and the timeline, which cost hundreds of executions. */
   readonly isUntold?: boolean;
   /** Told of every better scenario. */

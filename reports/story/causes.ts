@@ -15,13 +15,25 @@ const SHORT = 20;
 /** A cause is told with no more exceptions than two findings can have. */
 const MOST_EXCEPTIONS = 6;
 
-/** Groups findings by their probable cause, the most harmful first. Known deviations come last, and never hide a new finding among them. */
-export function causesOf<Told extends Story>(stories: readonly Told[]): Cause<Told>[] {
+/**
+ * Groups findings by their probable cause, the most harmful first. Known deviations come last, and never hide a new finding among them.
+ *
+ * @param hasBailed whether the search has ended at its first failure.
+ */
+export function causesOf<Told extends Story>(stories: readonly Told[], hasBailed = false): Cause<Told>[] {
   const sorted = stories.toSorted(byClarity);
   const isKnown = (story: Story): boolean => story.counterexample.tolerated === true;
   const rank = (cause: Cause): number => Math.min(...cause.map(({ counterexample }) => harmRank(counterexample)));
   const fresh = connected(sorted.filter((story) => !isKnown(story))).toSorted((one, other) => rank(one) - rank(other));
-  return [...fresh, ...connected(sorted.filter(isKnown))];
+  return [...(hasBailed ? aroundShrunk(fresh) : fresh), ...connected(sorted.filter(isKnown))];
+}
+
+/** Where only the first failure was shrunk, what has failed beside it is named with it. */
+function aroundShrunk<Told extends Story>(causes: readonly Cause<Told>[]): readonly Cause<Told>[] {
+  const stories = causes.flat();
+  const [shrunk, ...further] = stories.filter(({ counterexample }) => counterexample.shrinkExecutions > 0);
+  if (shrunk === undefined || further.length > 0) return causes;
+  return [[shrunk, ...stories.filter((story) => story !== shrunk)]];
 }
 
 /** The heading of a cause whose clearest finding follows in full, for example `1 probable cause, 4 failures in 3 properties`. */

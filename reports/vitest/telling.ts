@@ -113,19 +113,10 @@ function whyKnown({ id }: PropertyResult, { result: { deviations } }: Findings):
 
 /** Tells each cause that has such a failure. The tests of one cause get the same text, which vitest then prints only once. */
 export function findingsText(judged: Findings, isMeant: (failure: FailureKind) => boolean): string {
-  return toldCauses(judged)
+  return newCauses(judged)
     .filter((cause) => cause.some(({ counterexample }) => isMeant(counterexample)))
     .map((cause) => causeText(cause, judged.result.bailed === true))
     .join('\n\n');
-}
-
-/** A search that ends at the first failure shrinks only that one. What has failed beside it is named with it. */
-function toldCauses(judged: Findings): readonly Cause<FiledStory>[] {
-  const causes = newCauses(judged);
-  if (judged.result.bailed !== true) return causes;
-  const isShrunk = ({ counterexample }: FiledStory): number => Number(counterexample.shrinkExecutions > 0);
-  const [first, ...others] = causes.flat().toSorted((one, other) => isShrunk(other) - isShrunk(one));
-  return first === undefined ? [] : [[first, ...others]];
 }
 
 function causeText([told, ...others]: Cause<FiledStory>, hasBailed: boolean): string {

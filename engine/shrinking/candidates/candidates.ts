@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../model/scenario.ts';
+import type { Command, Scenario } from '../../../model/scenario.ts';
 import { replaced, without } from '../../scenarios/edits.ts';
 import { lowerBackends } from './edits/lowerBackends.ts';
 import { renamed } from './edits/rename.ts';
@@ -39,6 +39,19 @@ export function* mergedTimes(scenario: Scenario): Generator<Scenario> {
     yield without(replaced(joined, right.place, { do: 'advance', seconds }), new Set([left.place]));
     yield without(replaced(joined, left.place, { do: 'advance', seconds }), new Set([right.place]));
   }
+}
+
+/** The last wait stays apart, as a failure often shows by what was observed before it. */
+export function withJoinedWaits(scenario: Scenario): Scenario {
+  const commands: Command[] = [];
+  for (const [place, command] of scenario.commands.entries()) {
+    const last = commands.at(-1);
+    const joins = last?.do === 'advance' && command.do === 'advance' && place < scenario.commands.length - 1;
+    if (joins && !('timing' in last || 'timing' in command))
+      commands.splice(-1, 1, { ...last, seconds: last.seconds + command.seconds });
+    else commands.push(command);
+  }
+  return { ...scenario, commands, choices: commands.map(() => []) };
 }
 
 /** The places from the first up to, but without, the second. */

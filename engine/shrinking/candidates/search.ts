@@ -71,7 +71,7 @@ function changed(scenario: Scenario, stocks: readonly (readonly Command[])[], ra
 }
 
 /** The places of all commands but the only one that creates a table, without which nothing happens. */
-function dispensable({ commands }: Scenario): number[] {
+export function dispensable({ commands }: Scenario): number[] {
   const isOnlyTable = commands.filter((command) => command.do === 'createTable').length === 1;
   return commands.flatMap((command, place) => (isOnlyTable && command.do === 'createTable' ? [] : [place]));
 }

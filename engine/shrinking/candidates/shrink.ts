@@ -1,14 +1,18 @@
 import type { Scenario } from '../../../model/scenario.ts';
 import { identityOf, without } from '../../scenarios/edits.ts';
-import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength } from './candidates.ts';
+import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength, withJoinedWaits } from './candidates.ts';
 import { atDefaultInterval } from './edits/defaultInterval.ts';
 import { fewerKinds } from './edits/fewerKinds.ts';
+import { droppedAndReaimed, editedAndReaimed } from './reaimed.ts';
 import { learn, type Meaning, meaningOf, repaired } from './repair/repair.ts';
 import { withoutPreparation } from './richer.ts';
 import { droppedAndEnriched, droppedAndReplaced, droppedAndVaried, shorterByChance } from './search.ts';
 
 /** Longer scenarios are made simpler before pairs of commands are left out: there are many pairs, and simple commands cost less. */
 const EARLY_PAIRS = 10;
+
+/** In longer scenarios no wait is aimed anew: leaving commands out still helps there, and costs less. */
+const REAIMED_UP_TO = 20;
 
 /** How many candidates a search may try. In longer scenarios each costs more, and fewer of them help. */
 function searchBudget({ commands }: Scenario): number {
@@ -23,15 +27,27 @@ function searchBudget({ commands }: Scenario): number {
 export type Shrinking = Generator<Scenario, Scenario, boolean>;
 
 /** Shrinks a scenario that fails: shorter first, then simpler, until nothing helps any more, and at last with fewer kinds of commands. */
-export function* shrinking(failing: Scenario): Shrinking {
+export function shrinking(failing: Scenario): Shrinking {
+  return descending(failing, false);
+}
+
+/** The same for a target that follows the timing of commands. */
+export function shrinkingWithTiming(failing: Scenario): Shrinking {
+  return descending(failing, true);
+}
+
+function* descending(failing: Scenario, hasTiming: boolean): Shrinking {
   const meaning = meaningOf(failing);
   const tried = new Set([identityOf(failing)]);
-  let best = failing;
+  let best = hasTiming ? yield* firstFailing(failing, (each) => [withJoinedWaits(each)], tried) : failing;
   for (;;) {
     const before = best;
     best = yield* shortest(best, meaning, tried);
+    const mayReaim = hasTiming && best.commands.length <= REAIMED_UP_TO;
+    if (mayReaim) best = yield* firstFailing(best, droppedAndReaimed, tried);
     best = yield* firstFailing(best, sameLength, tried);
     if (best === before && best.commands.length <= pairsUpTo) best = yield* withoutPairs(best, meaning, tried);
+    if (best === before && mayReaim) best = yield* firstFailing(best, editedAndReaimed, tried);
     if (best === before) best = yield* searched(best, tried);
     if (best === before) return yield* firstFailing(best, fewerKinds, tried, (each) => repaired(each, meaning));
     learn(meaning, best);

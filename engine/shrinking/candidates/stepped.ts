@@ -1,7 +1,7 @@
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { Faults } from '../../../properties/questions/index.ts';
 import { identityOf, without } from '../../scenarios/edits.ts';
-import { mergedTimes, placesFrom, sameLength } from './candidates.ts';
+import { mergedTimes, placesFrom, sameLength, withJoinedWaits } from './candidates.ts';
 import { fails, firstFailing, type Shrinking } from './shrink.ts';
 
 /**
@@ -66,16 +66,4 @@ function* dropAmong(failing: Scenario, mayGo: (command: Command) => boolean, tri
     }
   }
   return best;
-}
-
-/** The last wait stays apart, as a failure often shows by what was observed before it. */
-function withJoinedWaits(scenario: Scenario): Scenario {
-  const commands: Command[] = [];
-  for (const [place, command] of scenario.commands.entries()) {
-    const last = commands.at(-1);
-    const joins = last?.do === 'advance' && command.do === 'advance' && place < scenario.commands.length - 1;
-    if (joins) commands.splice(-1, 1, { ...last, seconds: last.seconds + command.seconds });
-    else commands.push(command);
-  }
-  return { ...scenario, commands, choices: commands.map(() => []) };
 }
