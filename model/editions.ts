@@ -9,7 +9,7 @@ export const laterKinds = [
   'addNode',
 ] as const satisfies readonly CommandKind[];
 
-/** A command on replicated tablets, of any edition. `TabletCommand` stays as it was released, for programs that handle each of its kinds. */
+/** A command on replicated tablets, of any edition. */
 export type AnyTabletCommand = TabletCommand | ShowBalance | DenseCommand;
 
 /** What holds by some profiles only. */

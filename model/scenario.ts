@@ -291,7 +291,7 @@ export interface Recycle extends OnTable<'recycle'> {
   readonly seconds: number;
 }
 
-/** Commands that only dense scenarios hold, which are those of a stepped frontend. `TabletCommand` is released, so a new fault goes here. */
+/** Commands that only dense scenarios hold, which are those of a stepped frontend. They have one weight for all suites. */
 export type DenseCommand =
   | Exclude<SwitchCommand, TabletCommand>
   | OnReplica<'loseVersion'>

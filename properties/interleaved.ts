@@ -133,7 +133,7 @@ function judgeRefusedLoad(...[step, say, company, usual]: Parameters<Judge>): vo
   const failing = [...struckBackends(company), ...unsure.map((row) => Cluster.backendName(step.before, row.BackendId))];
   // A fault that `heal` has ended is no longer in the ledger.
   if (othersOf(company).some(({ command }) => command.do === 'heal')) return;
-  usual({ ...step, ledger: { ...step.ledger, writesFail: new Set([...step.ledger.writesFail, ...failing]) } }, say);
+  usual({ ...step, ledger: { ...step.ledger, failWrites: new Set([...step.ledger.failWrites, ...failing]) } }, say);
 }
 
 function judgeFallenVersions({ before, after }: Step, say: Say): void {

@@ -136,3 +136,9 @@ export function switchesWith(effect: Effect): readonly FaultSwitch[] {
 export function hasEffectThat(trait: 'isHarmful' | 'showsInLoad', kind: FaultSwitch): boolean {
   return switches[kind].effects.some((effect) => effects[effect][trait]);
 }
+
+/** A record with an entry for each switch. */
+export function bySwitch<T>(entry: () => T): Record<FaultSwitch, T> {
+  const record: Record<string, T> = Object.fromEntries(switchKinds.map((kind) => [kind, entry()]));
+  return record;
+}

@@ -1,5 +1,4 @@
-import { entryOf, type LaterSwitch } from '../commands/releasedNames.ts';
-import { switchKinds } from '../commands/switches.ts';
+import { bySwitch, type FaultSwitch } from '../commands/switches.ts';
 
 /** A load that was begun and neither committed nor aborted. */
 export interface LoadInFlight {
@@ -87,19 +86,9 @@ export interface Residue {
  * What the kit itself has done to the system so far: faults in force, loads and how they ended. It holds nothing that a
  * target has claimed except the outcomes that it answered. For each switch it has the backends on which that is on: `faults.ts` reads them.
  */
-export interface Ledger extends Readonly<Partial<Record<LaterSwitch, Set<string>>>> {
+export interface Ledger extends Readonly<Record<FaultSwitch, Set<string>>> {
   readonly crashed: Set<string>;
   readonly dropped: Set<string>;
-  readonly writesFail: Set<string>;
-  readonly clonesFail: Set<string>;
-  readonly clonesStall: Set<string>;
-  readonly publishStalls: Set<string>;
-  /** Backends that report every finished clone twice. */
-  readonly repeatReports: Set<string>;
-  /** Backends whose tablet reports come late. */
-  readonly reportsLate?: Set<string>;
-  /** Backends whose answers to publications and clones are lost. */
-  readonly answersLost?: Set<string>;
   /** Replicas whose data the kit has destroyed, or may have with a disk, as `table/partition/bucket/backend`. */
   readonly lost: Set<string>;
   /** The ids that those replicas had. One that is made later in the same place has lost nothing. */
@@ -154,20 +143,12 @@ export interface Ledger extends Readonly<Partial<Record<LaterSwitch, Set<string>
   residue?: Residue;
 }
 
-const switchEntries = switchKinds.map(entryOf);
-
 /** The ledger of a run that has not begun. */
 export function newLedger(): Ledger {
-  const ledger: { -readonly [Field in keyof Ledger]: Ledger[Field] } = {
+  return {
     crashed: new Set(),
     dropped: new Set(),
-    writesFail: new Set(),
-    clonesFail: new Set(),
-    clonesStall: new Set(),
-    publishStalls: new Set(),
-    repeatReports: new Set(),
-    reportsLate: new Set(),
-    answersLost: new Set(),
+    ...bySwitch(() => new Set<string>()),
     lost: new Set(),
     lostIds: new Set(),
     compacted: new Set(),
@@ -193,7 +174,5 @@ export function newLedger(): Ledger {
     orphans: new Set(),
     leaderChanges: 0,
     slotsLowered: false,
-  } satisfies Required<Omit<Ledger, 'residue' | 'revival' | LaterSwitch>>;
-  for (const entry of switchEntries) ledger[entry] ??= new Set();
-  return ledger;
+  } satisfies Required<Omit<Ledger, 'residue' | 'revival'>>;
 }

@@ -1,32 +1,24 @@
-import { flagOf } from '../commands/releasedNames.ts';
-import { allEffects, type Effect, type FaultSwitch, switchesWith, switchKinds } from '../commands/switches.ts';
+import { allEffects, bySwitch, type Effect, type FaultSwitch, switchesWith } from '../commands/switches.ts';
 import type { Backend, BackendFaults } from './state.ts';
 
 /** The flags that turn these switches on or off. */
 export function turned(kinds: readonly FaultSwitch[], on: boolean): Partial<BackendFaults> {
-  return Object.fromEntries(kinds.map((kind) => [flagOf(kind), on]));
+  return Object.fromEntries(kinds.map((kind) => [kind, on]));
 }
 
 /** Nothing is wrong with a backend. */
-export const noFaults: BackendFaults = {
-  writesFail: false,
-  clonesFail: false,
-  clonesStall: false,
-  publishStalls: false,
-  reportsTwice: false,
-  ...turned(switchKinds, false),
-};
+export const noFaults: BackendFaults = bySwitch(() => false);
 
 /** Whether a switch is on for a backend. */
 export function isOn({ faults }: Backend, kind: FaultSwitch): boolean {
-  return faults[flagOf(kind)] === true;
+  return faults[kind];
 }
 
-const flagsWith = new Map(allEffects.map((effect) => [effect, switchesWith(effect).map(flagOf)]));
+const flagsWith = new Map(allEffects.map((effect) => [effect, switchesWith(effect)]));
 
 /** Whether the backend is there, and a switch with this effect is on for it. */
 export function suffers(backend: Backend | undefined, effect: Effect): boolean {
   if (backend === undefined || backend.faults === noFaults) return false;
-  for (const flag of flagsWith.get(effect) ?? []) if (backend.faults[flag] === true) return true;
+  for (const flag of flagsWith.get(effect) ?? []) if (backend.faults[flag]) return true;
   return false;
 }

@@ -1,4 +1,4 @@
-import type { LaterSwitch } from '../commands/releasedNames.ts';
+import type { FaultSwitch } from '../commands/switches.ts';
 import type { Profile } from '../profile.ts';
 import type { Medium } from '../scenario.ts';
 import type { OrdinalSet } from '../util/ordinals.ts';
@@ -107,22 +107,8 @@ export interface Disk {
   readonly online: boolean;
 }
 
-/** The switches whose flags were released under other names than those of their commands. */
-export interface ReleasedFlags {
-  readonly writesFail: boolean;
-  readonly clonesFail: boolean;
-  readonly clonesStall: boolean;
-  readonly publishStalls: boolean;
-  /** It reports every finished clone a second time. */
-  readonly reportsTwice: boolean;
-  /** Its tablet reports are out of date when they arrive. The reference lets no such report change anything. */
-  readonly reportsLate?: boolean;
-  /** The FE does not hear that it has published a load or ended a clone. */
-  readonly answersLost?: boolean;
-}
-
 /** Which switches are on for a backend: a flag for each. `isOn` and `suffers` read them. */
-export type BackendFaults = ReleasedFlags & { readonly [Kind in LaterSwitch]?: boolean };
+export type BackendFaults = Readonly<Record<FaultSwitch, boolean>>;
 
 export interface Backend {
   readonly id: number;

@@ -41,15 +41,3 @@ test.each(switchKinds)('%s has its effects on one backend until it is turned off
   expect(effectsAfter(fault(kind, 'b1'), fault(kind, 'b1', false))).toEqual([none, none, none, none]);
   expect(effectsAfter(fault(kind, 'b1'), heal)).toEqual([none, none, none, none]);
 });
-
-test.each([
-  ['failWrites', 'writesFail', 'writesFail'],
-  ['failClones', 'clonesFail', 'clonesFail'],
-  ['stallClones', 'clonesStall', 'clonesStall'],
-  ['stallPublish', 'publishStalls', 'publishStalls'],
-  ['repeatReports', 'reportsTwice', 'repeatReports'],
-] as const)('programs still read %s by its released names', (kind, flag, entry) => {
-  const { state, ledger } = after(fault(kind, 'b1'));
-  expect(state.backends.map(({ faults }) => faults[flag])).toEqual([true, false]);
-  expect(ledger[entry]).toEqual(new Set(['b1']));
-});

@@ -20,7 +20,7 @@ const backends = list(
   whole<Model.Backend>({
     location: exact,
     disks: list(whole<Model.Disk>({})),
-    faults: whole<Model.ReleasedFlags>({ reportsLate: exact, answersLost: exact }),
+    faults: whole<Model.BackendFaults>({}),
   }),
 );
 const copy = whole<Model.Copy>({ rowsets: list(whole<Model.Rowset>({ loads: values })) });

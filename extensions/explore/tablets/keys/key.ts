@@ -1,4 +1,3 @@
-import type { LaterSwitch } from '../../../../model/commands/releasedNames.ts';
 import type {
   BackendLoad,
   ClusterLoad,
@@ -72,7 +71,7 @@ const backend = allBut<Model.Backend>({
   // A crash sets it anew, so it means nothing while all is well.
   lastHeartbeatMs: (ms, out, { alive, running }) => (alive ? age(running ? -1 : ms, out) : downtime(ms, out)),
   disks: list(allBut<Model.Disk>({ pathHash: ownId })),
-  faults: allBut<Model.ReleasedFlags>({ reportsLate: exact, answersLost: exact }),
+  faults: allBut<Model.BackendFaults>({}),
 });
 
 const replicas = onBackends(
@@ -262,16 +261,16 @@ const labelLists = normalized<Map<string, string[]>, Ledger, Frame>((lists, ledg
   [...lists].map(([partition, labels]) => [partition, numbered(labels, ledger)]),
 );
 
-const bookkeeping = allBut<Omit<Ledger, LaterSwitch>>({
+const bookkeeping = allBut<Ledger>({
   crashed: backendNames,
   dropped: backendNames,
-  writesFail: backendNames,
-  clonesFail: backendNames,
-  clonesStall: backendNames,
-  publishStalls: backendNames,
+  failWrites: backendNames,
+  failClones: backendNames,
+  stallClones: backendNames,
+  stallPublish: backendNames,
   repeatReports: backendNames,
-  reportsLate: { omit: 'it repeats the faults of the backends of the state' },
-  answersLost: { omit: 'it repeats the faults of the backends of the state' },
+  delayReports: { omit: 'it repeats the faults of the backends of the state' },
+  loseAnswers: { omit: 'it repeats the faults of the backends of the state' },
   createdWith: { omit: 'no scope drops a backend without FORCE' },
   skewed: { omit: 'no scope has tablets of unequal sizes' },
   disturbedBackends: backendNames,
