@@ -1,7 +1,8 @@
 /**
  * No output of the kit has a secret. Each kind of target gets a project with a marker in every place where users keep
  * secrets, and a program that prints all of them. The terminal and every file that the kit writes are then searched.
- * A compose file is started only on an engine of tools/compose/withEngine.sh that has the image postgres:15.
+ * A compose file is started only on an engine of tools/compose/withEngine.sh that has the image postgres:15, and so
+ * are containers.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -17,9 +18,12 @@ import { makeFolders } from '../adapters/folders.ts';
 import { listen } from '../adapters/loopback.ts';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { isWhole } from '../adapters/testing/effort.ts';
+import { writeReferenceRelease } from '../cli/targets/testing/referenceRelease.ts';
 import { builtProgram } from '../cli/testing/builtProgram.ts';
+import { launchOf } from '../extensions/cluster/local/cluster.ts';
 import { straceObstacle } from '../extensions/host/fileSystem/index.ts';
 import { allowsFence } from '../extensions/systems/testing/jobFiles.ts';
+import { plainCluster } from '../model/plainCluster.ts';
 
 /** Gives the marker of a place. One whose name begins with "short" has five characters. */
 type Plant = (place: string) => string;
@@ -163,25 +167,97 @@ function vitestProject(): Project {
   };
 }
 
-/** A release whose frontend prints its configuration and its environment, and ends. It lacks a backend. */
-function releaseProject(plant: Plant, folder: string): Project {
-  const script = `settings=$(tr '\\r' '\\n' <"$(dirname "$0")/../conf/fe.conf" | grep -iE 'password|secret')
-    echo printed $(echo "$settings" | cut -d= -f2) ${ENVIRONMENT}; exit 1`;
+/** A start script that prints the secrets of its configuration and its environment, and ends. */
+function startScript(kind: 'fe' | 'be'): string {
+  return `settings=$(tr '\\r' '\\n' <"$(dirname "$0")/../conf/${kind}.conf" | grep -iE 'password|secret')
+    echo ${kind} printed $(echo "$settings" | cut -d= -f2) ${ENVIRONMENT}; exit 1`;
+}
+
+function frontendProject(plant: Plant, folder: string): Project {
   return {
     env: { JAVA_HOME: `${folder}/java`, TABLETPROOF_ALLOW_UNCONFINED: '1' },
     files: {
       'java/bin/java': '',
-      'release/fe/bin/start_fe.sh': script,
+      'release/fe/bin/start_fe.sh': startScript('fe'),
       'release/fe/conf/fe.conf': `ssl_keystore_password = ${plant('fe.conf')}\n`,
       'release/fe/lib/empty': '',
       'added.conf': `aws_s3_secret_key = ${plant('the added configuration')}\n`,
     },
-    runs: [
-      'certify --target frontend:release/fe?clock=real&conf=added.conf',
-      'certify --target cluster:release --out second',
-      'certify --target backend:release --out third',
+    runs: ['certify --target frontend:release/fe?clock=real&conf=added.conf'],
+    proofs: ['printed ***'],
+  };
+}
+
+/** The nodes get neither the kit's environment nor the configuration of the release. */
+function clusterProject(plant: Plant): Project {
+  const partsOf = (kind: 'fe' | 'be') => ({
+    [`release/${kind}/bin/start_${kind}.sh`]: startScript(kind),
+    [`release/${kind}/conf/${kind}.conf`]: `aws_s3_secret_key = ${plant(`${kind}.conf`)}\n`,
+    [`release/${kind}/lib/starrocks_${kind}`]: '',
+  });
+  return {
+    files: { ...partsOf('fe'), ...partsOf('be') },
+    runs: ['certify --target cluster:release', 'certify --target backend:release --out second'],
+    proofs: ['be printed', 'has ended with exit code 1'],
+  };
+}
+
+function canStartCluster(): boolean {
+  const folder = tempFolder();
+  writeReferenceRelease(folder);
+  try {
+    return Boolean(launchOf({ folder, frontends: 1, topology: plainCluster(4) }));
+  } catch {
+    return false;
+  }
+}
+
+function containersProject(plant: Plant): Project {
+  const container = {
+    image: 'postgres:15',
+    command: [
+      'sh',
+      '-c',
+      'echo printed $ROOT_PASSWORD $LICENCE $OPS_PASSWORD "$@"; exit 1',
+      'sh',
+      '--password',
+      plant('an option'),
     ],
-    proofs: ['printed ***', 'start_be.sh'],
+    environment: {
+      ROOT_PASSWORD: plant('a variable of a container'),
+      LICENCE: plant('a variable without a telling name'),
+      OPS_PASSWORD: plant('short, of a container'),
+    },
+  };
+  const cluster = {
+    frontend: { ...container, queryPort: 9030 },
+    backends: { ...container, count: 3, heartbeatPort: 9050 },
+  };
+  return {
+    files: { 'cluster.yaml': stringify(cluster) },
+    runs: ['certify --target containers:cluster.yaml'],
+    proofs: ['printed ***'],
+  };
+}
+
+function sessionProject(plant: Plant): Project {
+  const key = `"aws.s3.secret_key" = "${plant('a pasted property')}"`;
+  const session = `$ mysql -uroot -p${plant('a pasted command')}
+mysql> CREATE USER a IDENTIFIED BY '${plant('a pasted statement')}';
+Query OK, 0 rows affected (0.01 sec)
+mysql> CREATE STORAGE VOLUME v TYPE = S3 LOCATIONS = ("s3://b") PROPERTIES (${key});
+ERROR 1064 (HY000): ${key} is wrong
+mysql> ADMIN SHOW FRONTEND CONFIG LIKE '%key%';
++-------------------+-------+--------+
+| Key               | Value | Type   |
++-------------------+-------+--------+
+| aws_s3_secret_key | ${plant('a pasted answer')} | String |
++-------------------+-------+--------+
+`;
+  return {
+    files: { 'session.txt': session },
+    runs: ['certify --target recording:session.txt --suite operations', 'explain session.txt'],
+    proofs: ['read 3 answers', '<html'],
   };
 }
 
@@ -192,14 +268,13 @@ function refusedProject(plant: Plant): Project {
     files: {
       'cluster.yaml': `url: ${login}\nenvironment: { ROOT_PASSWORD: "${plant('a container')} }\n`,
       'typed.yaml': stringify({ nodes: login, bucket: { secretKey: [plant('the key of a bucket')] } }),
-      'session.txt': `$ mysql -uroot -p${plant('a pasted command')}\nmysql> CREATE USER a IDENTIFIED BY '${plant('a pasted statement')}';\n`,
       'run.jsonl': `{"target": "${login}\n`,
     },
     runs: [
       ...['cluster', 'typed'].map((name) => `certify --target containers:${name}.yaml`),
-      ...['session.txt', 'run.jsonl'].map((name) => `certify --target recording:${name}`),
+      'certify --target recording:run.jsonl',
     ],
-    proofs: ['cluster.yaml', 'typed.yaml', 'session.txt', 'run.jsonl'],
+    proofs: ['cluster.yaml', 'typed.yaml', 'run.jsonl'],
   };
 }
 
@@ -306,6 +381,8 @@ async function outputsOf({ files, env, runs, program = builtProgram }: Project, 
 
 const markers = (pattern: RegExp) => fc.uniqueArray(fc.noBias(fc.stringMatching(pattern)), { minLength: 30 });
 
+const hasEngine = process.env.TABLETPROOF_TEST_ENGINE === '1';
+
 const kinds: readonly [string, (plant: Plant, folder: string) => Project | Promise<Project>, boolean][] = [
   ['a library', libraryProject, !(await straceObstacle())],
   ['a backup job', jobProject, await allowsFence()],
@@ -313,11 +390,14 @@ const kinds: readonly [string, (plant: Plant, folder: string) => Project | Promi
   ['a program', programProject, true],
   ['a module', moduleProject, true],
   ['vitest', vitestProject, true],
-  ['a release of StarRocks', releaseProject, process.platform === 'linux'],
-  ['containers and recordings', refusedProject, true],
+  ['a frontend', frontendProject, process.platform === 'linux'],
+  ['a cluster and its backends', clusterProject, canStartCluster()],
+  ['a pasted session', sessionProject, true],
+  ['refused files', refusedProject, true],
   ['a MySQL target', mysqlProject, true],
   ['a compose file without a block', initProject, succeeds('docker compose version || docker-compose version')],
-  ['a compose file', composeProject, process.env.TABLETPROOF_TEST_ENGINE === '1'],
+  ['a running compose file', composeProject, hasEngine],
+  ['running containers', containersProject, hasEngine],
 ];
 
 test.for(kinds)('no output on %s has a secret', { timeout: 900_000 }, async ([, projectOf, canRun], { skip }) => {

@@ -10,6 +10,8 @@ import {
   joinNodes,
 } from '../../../adapters/starrocks/nodes/registration.ts';
 import { Engine } from '../../host/containers/engine.ts';
+import { noteSecrets } from '../../host/processes/secrets.ts';
+import { noteVariables } from '../../host/processes/settings.ts';
 import { cloneFilter } from './cloneTraffic.ts';
 import { type ClusterDefinition, filledIn, memoryGiBOf, type NodesDefinition } from './definition.ts';
 import { containerFaults } from './faults.ts';
@@ -63,6 +65,7 @@ export async function startCluster(
 ): Promise<ContainerCluster> {
   const keys = { accessKey: randomBytes(10).toString('hex'), secretKey: randomBytes(20).toString('hex') };
   const definition = filledIn(given, keys);
+  noteSecretsOf(definition);
   const engine = await Engine.open();
   const { client } = engine;
   const lease = engine.lease();
@@ -82,6 +85,14 @@ export async function startCluster(
   } catch (error) {
     await close();
     throw error;
+  }
+}
+
+/** A container that ends is quoted, and may have printed its settings. */
+function noteSecretsOf({ frontend, backends, computeNodes, store }: ClusterDefinition): void {
+  for (const { environment = {}, command } of [frontend, backends, computeNodes, store].flatMap((each) => each ?? [])) {
+    noteSecrets(environment, command);
+    noteVariables(environment);
   }
 }
 
