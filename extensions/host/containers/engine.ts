@@ -59,10 +59,14 @@ export class Engine {
     };
   }
 
-  /** Compose would pull an image of BuildKit for Podman, which builds well without. */
+  /**
+   * Compose would pull an image of BuildKit for Podman, which builds well without. Newer releases build by Bake, which
+   * would refuse a Dockerfile that the kit has put outside the context.
+   */
   async #builderSettings(): Promise<NodeJS.ProcessEnv> {
     const { Components = [] } = await this.docker.version();
-    return Components.some(({ Name }) => Name.startsWith('Podman')) ? { DOCKER_BUILDKIT: '0' } : {};
+    const isPodman = Components.some(({ Name }) => Name.startsWith('Podman'));
+    return isPodman ? { DOCKER_BUILDKIT: '0' } : { BUILDX_BAKE_ENTITLEMENTS_FS: '0' };
   }
 
   /** @throws ComposeFailure */

@@ -300,6 +300,7 @@ export const mongodb: Protocol<Concerns & Isolation> = {
   port: 27_017,
   library,
   leadership: 'elected',
+  hasSlowFirstStart: true,
   keys: {
     ...isolationKey,
     writeConcern: optional(

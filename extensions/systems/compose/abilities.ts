@@ -1,6 +1,7 @@
 /**
- * Finds out which means of injecting faults the Docker engine allows: a firewall, loop devices and pausing. Each is
- * tried once in a scratch container, since rootless engines and those with a policy refuse some.
+ * Finds out which means of injecting faults the Docker engine allows: a firewall, loop devices and pausing, and
+ * whether it mounts the copy of a file. Each is tried once in a scratch container, since rootless engines, those in a
+ * virtual machine and those with a policy refuse some.
  */
 
 import { messageOf } from '../../../fixtures/errors.ts';
@@ -8,8 +9,8 @@ import { persistently } from '../../host/containers/attempts.ts';
 import type { Container } from '../../host/containers/connection.ts';
 import type { Engine, Lease } from '../../host/containers/engine.ts';
 import { Shell } from '../../host/containers/shell.ts';
-import { nameInEngine } from './copy/rewrite.ts';
-import { Disks } from './disks.ts';
+import { FILES, nameInEngine } from './copy/rewrite.ts';
+import { createFilesVolume, Disks } from './disks.ts';
 import { dropFrom } from './firewall.ts';
 
 /** For each means that the engine refuses, a phrase with the cause and the remedy. */
@@ -17,6 +18,7 @@ export interface Obstacles {
   readonly firewall: string | undefined;
   readonly loopDevices: string | undefined;
   readonly pause: string | undefined;
+  readonly copiedFiles: string | undefined;
 }
 
 async function obstacleTo(what: string, remedy: string, attempt: () => Promise<unknown>): Promise<string | undefined> {
@@ -35,6 +37,7 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
   async function start(settings: object): Promise<Container> {
     const container = await docker.createContainer({
       Image: toolImage,
+      User: '0',
       Cmd: ['sleep', 'infinity'],
       Labels: { ...lease.labels },
       HostConfig: { NetworkMode: 'none', ...settings },
@@ -56,21 +59,30 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
     await user.remove({ force: true });
     await disks.cutPower([disk.node]);
   }
+  /** Docker Desktop looks for the source of a bind mount on the host, whereas volumes lie in its virtual machine. */
+  async function tryCopiedFile(): Promise<void> {
+    const folder = await createFilesVolume(docker, lease);
+    const shell = await Shell.open(
+      await start({ Binds: [`${nameInEngine(lease.name, FILES)}:/volume`, `${folder}:/bound`] }),
+    );
+    await shell.run(': >/volume/file; ls /bound/file');
+  }
   const tryFirewall = async () =>
     dropFrom(await Shell.open(await start({ CapAdd: ['NET_ADMIN'] })), ['02:00:00:00:00:01']);
   const { SecurityOptions } = await persistently(() => docker.info());
   const forDisks = /rootless|userns/.test(String(SecurityOptions))
     ? 'an engine that runs as root, without a user namespace'
     : "the kernel's module loop, and no policy against SYS_ADMIN";
-  const [firewall, loopDevices, pause] = await Promise.all([
+  const [firewall, loopDevices, pause, copiedFiles] = await Promise.all([
     obstacleTo('nftables in a container with NET_ADMIN', "the kernel's module nf_tables", tryFirewall),
     obstacleTo('ext4 on loop devices in a container with SYS_ADMIN', forDisks, tryDisk),
     obstacleTo('pause of a container', 'cgroup v2, which systemd delegates to a rootless engine', () =>
       persistently(async () => (await start({})).pause()),
     ),
+    obstacleTo('bind mount of a file in a volume', 'to run on this machine, and not in a virtual one', tryCopiedFile),
   ]);
   await lease.release();
-  return { firewall, loopDevices, pause };
+  return { firewall, loopDevices, pause, copiedFiles };
 }
 
 /** Lines that say which faults the engine allows, and what would allow the others. */

@@ -1,6 +1,8 @@
 /** Decides how many copies of a cluster run side by side. A run mostly waits, so several fit on few processors. */
 
 import { availableParallelism, cpus, loadavg } from 'node:os';
+import { fixedNetworks } from './copy/rewrite.ts';
+import type { Blueprint } from './stack.ts';
 
 const MOST = { copies: 3, services: 30 };
 
@@ -22,4 +24,11 @@ const atStart: Processors = {
 export function copiesAtOnce(services: number, { usable, load } = atStart): number {
   const byLoad = Math.ceil((MOST.copies * 2) / load);
   return Math.max(1, Math.min(MOST.copies, Math.floor(MOST.services / services), usable + 1, byLoad));
+}
+
+/** Two copies cannot have the same fixed subnet, whatever the block says. */
+export function jobsOf({ cluster, runbooks, processors }: Blueprint): number {
+  if (fixedNetworks(runbooks.whole).length > 0) return 1;
+  const spare = { ...atStart, usable: Math.min(atStart.usable, processors) };
+  return cluster.block.jobs ?? copiesAtOnce(Object.keys(cluster.project.services).length, spare);
 }

@@ -9,7 +9,7 @@ import type { Docker } from '../../host/containers/connection.ts';
 import type { Lease } from '../../host/containers/engine.ts';
 import { DISKS_LABEL } from '../../host/containers/removal.ts';
 import { Shell } from '../../host/containers/shell.ts';
-import { accessScript, nameInEngine } from './copy/rewrite.ts';
+import { accessScript, FILES, nameInEngine } from './copy/rewrite.ts';
 import type { Disk } from './copy/storage.ts';
 import { damageIn } from './damage.ts';
 
@@ -98,6 +98,13 @@ async function startKeeper({ docker, lease, toolImage, onLoopDevices, seed }: Di
   const keeper = await persistently(() => docker.createContainer(options));
   await persistently(() => keeper.start());
   return Shell.open(keeper);
+}
+
+/** Creates the volume for the copies of single files, and gives its folder in the engine. */
+export async function createFilesVolume(docker: Docker, lease: Lease): Promise<string> {
+  const Name = nameInEngine(lease.name, FILES);
+  await persistently(() => docker.createVolume({ Name, Labels: { ...lease.labels } }));
+  return (await persistently(() => docker.getVolume(Name).inspect())).Mountpoint;
 }
 
 /** The disks of one copy of a cluster. */

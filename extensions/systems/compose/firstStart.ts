@@ -3,7 +3,7 @@
  * and runs its scripts. They get the files that the first copy had after a clean shutdown.
  *
  * That is done only for a server that runs alone. Members of a cluster store each other's names and addresses, and
- * other services and commands may leave state outside the disks.
+ * other services and commands may leave state outside the disks. A backup service that only waits leaves none.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -11,7 +11,9 @@ import { persistently } from '../../host/containers/attempts.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import type { Settings } from '../clients/settings/tuning.ts';
 import { openClient } from './clients.ts';
+import type { Rewritten } from './copy/rewrite.ts';
 import type { SeedVolume } from './disks.ts';
+import { without } from './file/project.ts';
 import { type Blueprint, Stack } from './stack.ts';
 import { patiently } from './startup.ts';
 
@@ -29,8 +31,8 @@ interface Seed {
 }
 
 /** The one node whose disks hold all that a first start leaves, if the cluster is no more than that. */
-function loneNodeOf({ runbooks: { whole }, storage }: Blueprint): string | undefined {
-  const [node, ...others] = Object.keys(whole.project.services);
+function loneNodeOf({ runbooks: { whole }, storage }: Blueprint, idle: readonly string[]): string | undefined {
+  const [node, ...others] = Object.keys(without(whole.project.services, idle));
   const hasCommands = whole.setup.length > 0 || whole.project.services[node ?? '']?.post_start !== undefined;
   const isAlone = others.length === 0 && whole.nodeEndpoints.length === 1 && !hasCommands;
   return whole.protocol.hasSlowFirstStart && isAlone && storage.disks.length > 0 ? node : undefined;
@@ -54,9 +56,9 @@ function newStack(blueprint: Blueprint, seed?: SeedVolume): Stack {
 }
 
 /** Starts a copy from empty disks, in the scope in which the caller runs. */
-export async function startEmpty(blueprint: Blueprint): Promise<Started> {
+export async function startEmpty(blueprint: Blueprint, amend?: (file: Rewritten) => Rewritten): Promise<Started> {
   const stack = newStack(blueprint);
-  await stack.start();
+  await stack.start(amend);
   return { stack, notes: [] };
 }
 
@@ -66,11 +68,15 @@ export class FirstStart {
   #first: { readonly stack: Stack; readonly seed: Promise<Seed | undefined> } | undefined;
   #isSeedUnfit = false;
 
-  constructor(private readonly blueprint: Blueprint) {}
+  /** @param idle the services that do nothing until the kit runs a command in them. */
+  constructor(
+    readonly blueprint: Blueprint,
+    private readonly idle: readonly string[] = [],
+  ) {}
 
   /** The copy belongs to the scope in which the caller runs. */
   async startCopy(): Promise<Started> {
-    const node = loneNodeOf(this.blueprint);
+    const node = loneNodeOf(this.blueprint, this.idle);
     const stack = node === undefined ? undefined : await this.#fromSeed(node);
     if (stack === undefined) return startEmpty(this.blueprint);
     return { stack, notes: [`${node} was initialised once, and each copy of it started from those files.`] };

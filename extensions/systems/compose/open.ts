@@ -5,6 +5,7 @@
 
 import { TargetError } from '../../../adapters/adapter.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
+import { persistently } from '../../host/containers/attempts.ts';
 import { expectLocalEngine } from '../../host/containers/connection.ts';
 import { Engine } from '../../host/containers/engine.ts';
 import { durations } from '../../host/durations.ts';
@@ -19,9 +20,8 @@ import { layoutOf } from './backup/layout.ts';
 import { backupService } from './backup/open.ts';
 import { catchUpOf } from './catchUp.ts';
 import { openClient, type Roles } from './clients.ts';
-import { copiesAtOnce } from './copies.ts';
+import { jobsOf } from './copies.ts';
 import { notesOn } from './copy/notes.ts';
-import { fixedNetworks } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { faultsOn } from './faults.ts';
 import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
@@ -44,12 +44,13 @@ let tried: Promise<Obstacles> | undefined;
  * The engine, and the faults that it refuses. They are tried once in each process.
  * @throws TargetError
  */
-export async function preparedEngine(): Promise<Pick<Blueprint, 'engine' | 'toolImage' | 'obstacles'>> {
+export async function preparedEngine(): Promise<Pick<Blueprint, 'engine' | 'toolImage' | 'obstacles' | 'processors'>> {
   await expectLocalEngine();
   const engine = await Engine.open();
   const tools = await toolImage(engine);
   tried ??= obstaclesIn(engine, tools);
-  return { engine, toolImage: tools, obstacles: await tried };
+  const { NCPU } = await persistently(() => engine.docker.info());
+  return { engine, toolImage: tools, obstacles: await tried, processors: Number(NCPU) || Infinity };
 }
 
 /** @param first the blueprint of another copy of the same files, whose images are not built again. */
@@ -67,12 +68,6 @@ async function blueprintOf(cluster: Cluster, first?: Blueprint, given?: Runbooks
   const stages = new Map<Cluster, Materials>();
   for (const stage of runbooks.stages) stages.set(stage, await materialsOf(stage, materials));
   return { cluster, runbooks, ...materials, stages, ...prepared };
-}
-
-/** Two copies cannot have the same fixed subnet, whatever the block says. */
-function jobsOf({ cluster, runbooks }: Blueprint): number {
-  if (fixedNetworks(runbooks.whole).length > 0) return 1;
-  return cluster.block.jobs ?? copiesAtOnce(Object.keys(cluster.project.services).length);
 }
 
 /** The members of the driver that the block declares. */
@@ -188,6 +183,11 @@ function notesOnSettings({ settings }: FirstCopy, client: Client): readonly stri
   return [`The account could not read the settings of ${silent.join(', ')}, so the kit proposes no change to them.`];
 }
 
+function notesOnFiles({ storage, obstacles }: Blueprint): readonly string[] {
+  if (storage.files.length === 0 || obstacles.copiedFiles === undefined) return [];
+  return [`Single files were mounted read-only, since ${obstacles.copiedFiles}.`];
+}
+
 async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen']): Promise<ComposeDriver> {
   Scope.host()?.leave('containers');
   const { stack, notes: ofStart } = await start();
@@ -227,6 +227,7 @@ async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen
       ...stack.revivals.notes,
       ...cluster.notes,
       ...notesOn(blueprint.runbooks.whole, storage),
+      ...notesOnFiles(blueprint),
       ...ofStart,
       ...notes,
       ...notesOnSettings(seen.first, opened.client),

@@ -23,9 +23,9 @@ import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
 import { GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
-import { FILES, heldServices, holderOf, nameInEngine, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
+import { heldServices, holderOf, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
 import type { Disk, Storage } from './copy/storage.ts';
-import { Disks, type SeedVolume } from './disks.ts';
+import { createFilesVolume, Disks, type SeedVolume } from './disks.ts';
 import type { Command } from './file/block.ts';
 import type { Cluster } from './file/cluster.ts';
 import { without } from './file/project.ts';
@@ -61,6 +61,8 @@ export interface Blueprint extends Materials {
   readonly engine: Engine;
   readonly toolImage: string;
   readonly obstacles: Obstacles;
+  /** Those of the engine, whose virtual machine may have fewer than this one. */
+  readonly processors: number;
 }
 
 const disksOf = (service: string, { disks }: Storage): readonly Disk[] => disks.filter(({ node }) => node === service);
@@ -81,7 +83,7 @@ export class Stack implements Resource {
   );
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
-  #filesFolder = '';
+  #filesFolder: string | undefined;
   /** The services that a procedure has removed, or has yet to add. */
   readonly #absent = new Set<string>();
   /** The disks of each node that a procedure has given a new container. */
@@ -125,7 +127,10 @@ export class Stack implements Resource {
     const onLoopDevices = obstacles.loopDevices === undefined;
     const options = { docker: engine.docker, lease: this.#lease, toolImage, onLoopDevices, gigabytes, seed: this.seed };
     this.#disks = await this.#make(() => Disks.create(options, [...storage.places.disks.values()]));
-    if (storage.files.length > 0) this.#filesFolder = await this.#make(() => this.#createFilesVolume());
+    if (storage.files.length > 0) {
+      const folder = await this.#make(() => createFilesVolume(engine.docker, this.#lease));
+      if (obstacles.copiedFiles === undefined) this.#filesFolder = folder;
+    }
     await this.#make(() => createFixedNetworks(engine.docker, this.#lease, whole));
     this.#file = amend(this.#rewritten(whole, this.blueprint));
     // A later service has its address and its disks from the start, like a machine that waits for its server.
@@ -345,14 +350,6 @@ export class Stack implements Resource {
     // The engine's own words would name a volume of the kit's.
     if (missing !== undefined && /mount/.test(said)) return new Error(missing.found);
     return new Error(`Compose could not start the cluster: ${said}`);
-  }
-
-  /** Gives its folder in the engine. */
-  async #createFilesVolume(): Promise<string> {
-    const { docker } = this.blueprint.engine;
-    const Name = nameInEngine(this.#lease.name, FILES);
-    await persistently(() => docker.createVolume({ Name, Labels: { ...this.#lease.labels } }));
-    return (await persistently(() => docker.getVolume(Name).inspect())).Mountpoint;
   }
 
   async #list() {

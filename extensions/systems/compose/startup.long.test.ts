@@ -85,6 +85,22 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('the first start of 
     expect([await one.read(), await other.read()]).toEqual([['w1'], ['w2']]);
   });
 
+  test('runs once for all copies of a backup, too', async () => {
+    const environment = { POSTGRES_PASSWORD: 'example' };
+    const db = { image: 'postgres:15', environment, volumes: ['data:/var/lib/postgresql/data', script] };
+    const job = { image: 'postgres:15', volumes: ['/backups'] };
+    const backup = { service: 'job', run: ':', list: ':', restore: ':' };
+    const more = { services: { job }, 'x-tabletproof': { backup, diskGigabytes: 1 } };
+    const files = { 'init.sh': 'echo the script has run', 'compose.override.yaml': JSON.stringify(more) };
+    const open = await systemOf('postgres', db, files).backups?.();
+    const scope = closeAfterTest(new Scope());
+    expect(await scope.run(() => Promise.all([open?.(), open?.()]))).toMatchObject([
+      { service: 'job' },
+      { service: 'job' },
+    ]);
+    expect((await scope.logs()).filter(({ text }) => text.includes('the script has run'))).toHaveLength(1);
+  });
+
   test('runs for each copy if it leaves a setting outside the disks', async () => {
     const environment = { POSTGRES_PASSWORD: 'example', PGDATA: '/var/lib/postgresql/data' };
     const db = { image: 'postgres:18', environment, volumes: ['data:/var/lib/postgresql/data', script] };

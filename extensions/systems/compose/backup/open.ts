@@ -12,10 +12,11 @@ import { serviceBackups } from '../../backups/service.ts';
 import type { OpenSystem } from '../../scenarios/driver.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { openClient } from '../clients.ts';
-import { fixedNetworks } from '../copy/rewrite.ts';
+import { jobsOf } from '../copies.ts';
 import { backupFaults } from '../file/backup.ts';
+import { FirstStart, startEmpty } from '../firstStart.ts';
 import { designOf } from '../roles.ts';
-import { type Blueprint, Stack } from '../stack.ts';
+import type { Blueprint } from '../stack.ts';
 import { runSetup } from '../startup.ts';
 import { KitBucket } from './bucket.ts';
 import { BackupCommands } from './commands.ts';
@@ -27,8 +28,6 @@ import type { Parts } from './parts.ts';
 import { Sample, SPARE_ID } from './sample.ts';
 import { Structure } from './structure.ts';
 import { Volumes } from './volumes.ts';
-
-const USUAL_COPIES = 3;
 
 /** The faults that the engine, the store or the block leave out, with the reasons. */
 function faultsLeftOut({ obstacles }: Blueprint, layout: Layout): Readonly<Record<string, string>> {
@@ -63,7 +62,7 @@ function declarationsOf(blueprint: Blueprint, layout: Layout) {
     overlaps: false,
     keep: keep === 'all' ? 1 : keep,
     ...(keep === 'all' ? { keepsAll: true } : keepDays && { keepDays }),
-    jobs: cluster.block.jobs ?? (fixedNetworks(cluster).length > 0 ? 1 : USUAL_COPIES),
+    jobs: jobsOf(blueprint),
     settleMs: Math.max(cluster.block.settleMs ?? 0, durations.composeBackup.settleMs),
     faults: backupFaults,
     without: faultsLeftOut(blueprint, layout),
@@ -72,12 +71,11 @@ function declarationsOf(blueprint: Blueprint, layout: Layout) {
   };
 }
 
-async function startParts(blueprint: Blueprint, layout: Layout, settleMs: number): Promise<Parts> {
+async function startParts(starts: FirstStart, layout: Layout, settleMs: number): Promise<Parts> {
   Scope.host()?.leave('containers');
   const bucket = layout.usesKitBucket ? await KitBucket.start() : undefined;
-  const stack = new Stack(blueprint);
-  Scope.adopt(stack);
-  await stack.start(bucket?.amend);
+  // A first start may already archive its log into the bucket, which each copy has for itself.
+  const { stack } = await (bucket ? startEmpty(starts.blueprint, bucket.amend) : starts.startCopy());
   await bucket?.serve(stack);
   const { client: scout } = await openClient(stack, {});
   await runSetup(stack, scout, layout.cluster.setup);
@@ -99,9 +97,9 @@ async function startParts(blueprint: Blueprint, layout: Layout, settleMs: number
   };
 }
 
-async function openCopy(blueprint: Blueprint, layout: Layout, isFirst: boolean): Promise<Backups> {
-  const declarations = declarationsOf(blueprint, layout);
-  const parts = await startParts(blueprint, layout, declarations.settleMs);
+async function openCopy(starts: FirstStart, layout: Layout, isFirst: boolean): Promise<Backups> {
+  const declarations = declarationsOf(starts.blueprint, layout);
+  const parts = await startParts(starts, layout, declarations.settleMs);
   const { commands, database, stack } = parts;
   const operations = await database.live();
   if (isFirst) {
@@ -138,10 +136,12 @@ async function openCopy(blueprint: Blueprint, layout: Layout, isFirst: boolean):
 
 /** Opens the backup job of a compose file. The blueprint is that of the layout's cluster. */
 export function backupService(blueprint: Blueprint, layout: Layout): OpenSystem<Backups> {
+  const idle = [layout.backup.service, layout.restorer].filter((service) => service !== layout.node);
+  const starts = new FirstStart(blueprint, idle);
   let copies = 0;
   return () => {
     copies += 1;
-    return openCopy(blueprint, layout, copies === 1).catch((error: unknown) =>
+    return openCopy(starts, layout, copies === 1).catch((error: unknown) =>
       Promise.reject(new TargetError('unable', messageOf(error))),
     );
   };

@@ -22,14 +22,14 @@ const bind = (source: string, target: string, read_only = false): Mount => ({
 });
 const volume = (source: string, target: string): Mount => ({ type: 'volume', source, target });
 
-function rewritten(cluster: Cluster) {
+function rewritten(cluster: Cluster, mountsCopies = true) {
   const copy = {
     name: 'copy',
     labels: { own: '1' },
     images: new Map(),
     toolImage: 'tools',
     hasFirewall: true,
-    filesFolder: '/copies',
+    filesFolder: mountsCopies ? '/copies' : undefined,
   };
   return rewrite(cluster, storageFor(cluster, new Map()), copy);
 }
@@ -64,6 +64,12 @@ test('no container can write to a path of the host, or to a volume with a name o
     { source: '/copies/0' },
     { source: '/copies/0' },
   ]);
+});
+
+test('where the engine cannot mount the copy of a file, the original is only read', () => {
+  const path = join(folderWith('my.cnf'), 'my.cnf');
+  const { services } = rewritten(clusterOf({ a: { volumes: [bind(path, '/etc/my.cnf')] } }), false);
+  expect(services.a?.volumes).toEqual([bind(path, '/etc/my.cnf', true)]);
 });
 
 test('a socket is refused, also behind a link or within a folder that is read-only', async () => {

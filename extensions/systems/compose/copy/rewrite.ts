@@ -37,8 +37,8 @@ export interface Copy {
   /** The kit's own image. */
   readonly toolImage: string;
   readonly hasFirewall: boolean;
-  /** Where the engine keeps the volume `FILES`. */
-  readonly filesFolder: string;
+  /** Where the engine keeps the volume `FILES`. Absent if it cannot mount a file from there. */
+  readonly filesFolder: string | undefined;
 }
 
 /** A compose file, ready for JSON. */
@@ -118,9 +118,12 @@ const permissionsOf = ({ mode }: Access): string => (mode & 0o7777).toString(8).
 
 /**
  * The copy of a file is mounted as the original is, so that services share it, and none can rename another file over it.
- * Compose must not look for it, since the copier makes it only after the containers were created.
+ * Compose must not look for it, since the copier makes it only after the containers were created. Where no copy can be
+ * mounted, the services may only read the original.
  */
-function copiedFile({ source, ...mount }: Mount, { filesFolder }: Copy): Mount & Settings {
+function copiedFile({ source, ...mount }: Mount, { files }: Storage, { filesFolder }: Copy): Mount & Settings {
+  if (filesFolder === undefined)
+    return { ...mount, type: 'bind', source: files[Number(source)] ?? '', read_only: true };
   return { ...mount, type: 'bind', source: `${filesFolder}/${source}`, bind: { create_host_path: true } };
 }
 
@@ -135,7 +138,7 @@ function confined(cluster: Cluster, storage: Storage, copy: Copy, name: string, 
     // With `always`, a container that was left behind would come back with the engine.
     restart: isRestarted(service, 1) ? ['on-failure', mostRestarts(service) ?? []].flat().join(':') : 'no',
     deploy: { resources: service.deploy?.resources ?? {} },
-    volumes: storage.mountsOf(name).map((mount) => (mount.type === 'file' ? copiedFile(mount, copy) : mount)),
+    volumes: storage.mountsOf(name).map((mount) => (mount.type === 'file' ? copiedFile(mount, storage, copy) : mount)),
     depends_on: {
       ...service.depends_on,
       ...(hasCopier && { [COPIER]: { condition: 'service_completed_successfully' } }),
