@@ -2,7 +2,7 @@
  * The kit leaves nothing behind if it is interrupted or killed while a backup is being restored. A compose file is
  * started only on an engine of tools/compose/withEngine.sh that has the image postgres:15.
  */
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { builtProgram } from '../cli/testing/builtProgram.ts';
+import { resourcesWith } from '../extensions/systems/compose/testing/resources.ts';
 import { allowsFence, archiveJob } from '../extensions/systems/testing/jobFiles.ts';
 
 const signals = ['SIGINT', 'SIGKILL'] as const;
@@ -67,12 +68,8 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')(
   'the restore of a compose file',
   { timeout: 400_000 },
   () => {
-    const linesOf = (program: string, words: string) =>
-      execFileSync(program, words.split(' '), { encoding: 'utf8' }).split('\n').filter(Boolean);
-    const resources = () => [
-      ...['ps --all', 'volume ls', 'network ls'].flatMap((list) => linesOf('docker', `${list} --quiet`)),
-      ...linesOf('losetup', '--list --noheadings --output NAME,BACK-FILE,BACK-INO'),
-    ];
+    const diskGigabytes = 5;
+    const resources = () => Object.values(resourcesWith(diskGigabytes)).flat();
 
     test.each(signals)('leaves nothing after %s', async (signal) => {
       const before = resources();
@@ -88,7 +85,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')(
           job: { image: 'postgres:15', command: 'sleep 1000', environment, volumes: ['backups:/backups'] },
         },
         volumes: { data: {}, backups: {} },
-        'x-tabletproof': { client: 'postgres', nodes: ['db'], diskGigabytes: 1, backup },
+        'x-tabletproof': { client: 'postgres', nodes: ['db'], diskGigabytes, backup },
       };
       await interrupt(file, signal, () => resources().filter((each) => !before.includes(each)));
     });

@@ -13,6 +13,7 @@ import { Scope } from '../../host/processes/scope.ts';
 import type { Replicated } from '../stores/driver/store.ts';
 import { obstaclesIn } from './abilities.ts';
 import { composeSystem } from './index.ts';
+import { resourcesWith } from './testing/resources.ts';
 
 const IMAGE = 'valkey/valkey:9';
 const DISK_GIGABYTES = 3;
@@ -53,26 +54,7 @@ const inside = (service: string, script: string) => docker('exec', containerOf(s
 const reaches = (from: string, host: string, port = 6379) =>
   !/Could not connect/.test(inside(from, `valkey-cli -t 2 -h ${host} -p ${port} ping 2>&1 || :`));
 
-/** Loop devices belong to the whole machine, where other tests may have some. Those of this test have a size of their own. */
-function disks(): readonly string[] {
-  const lister = ['--list', '--noheadings', '--raw', '--output', 'NAME,BACK-FILE'];
-  return lines(execFileSync('losetup', lister, { encoding: 'utf8' })).filter((line) => {
-    const [, name, file] = /^\/dev\/(\w+) \/(?:images\/)?(disk\d+|trial)\b/.exec(line) ?? [];
-    if (file === undefined) return false;
-    return (
-      file === 'trial' || Number(readFileSync(`/sys/block/${name}/size`, 'utf8')) * 512 === DISK_GIGABYTES * 2 ** 30
-    );
-  });
-}
-
-function everything() {
-  return {
-    containers: lines(docker('ps', '-aq')),
-    volumes: lines(docker('volume', 'ls', '-q')),
-    networks: lines(docker('network', 'ls', '-q')),
-    disks: disks(),
-  };
-}
+const everything = () => resourcesWith(DISK_GIGABYTES);
 
 describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () => {
   const folder = tempFolder();
@@ -209,7 +191,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('on an engine', () =
   });
 
   test('after the end nothing is left, and the volume and the folders are as they were', async () => {
-    expect(disks().length).toBeGreaterThanOrEqual(2);
+    expect(everything().disks.length).toBeGreaterThanOrEqual(2);
     await driver.close();
     await expect.poll(everything, soon).toEqual(before);
     expect(docker('exec', 'cache-primary', 'sh', '-c', 'ls /data; cat /data/keep.txt')).toBe('keep.txt\nprecious');
