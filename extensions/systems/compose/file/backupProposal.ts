@@ -172,7 +172,9 @@ function runOf(project: Project, job: View, written: Launch = {}): { readonly ru
 function keepDaysOf(job: View, script: string): number | undefined {
   const [, ofVariable] =
     Object.entries(job.variables).find(([name]) => /(KEEP|RETENTION|RETAIN)\w*_DAYS$|DAYS_TO_KEEP/.test(name)) ?? [];
-  const [, ofScript] = /-mtime\s+"?\+(\d+)/.exec(script) ?? /(?:KEEP|RETENTION)_DAYS(?:=|:-)"?(\d+)/.exec(script) ?? [];
+  const filled = script.replace(/\$\{?(\w+)\}?/g, (variable, name: string) => job.variables[name] ?? variable);
+  const [, ofScript] =
+    /-mtime\s+"?\+"?(\d+)/.exec(filled) ?? /(?:KEEP|RETENTION)_DAYS(?:=|:-)"?(\d+)/.exec(script) ?? [];
   const days = Number(ofVariable ?? ofScript);
   return Number.isInteger(days) && days >= 1 && days <= 800 ? days : undefined;
 }
@@ -186,7 +188,7 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
   const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written?.launchOf(job.name));
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
   const days = keepDaysOf(job, script);
-  const keepDays = days && (formInBlock(written?.sources, String(days), /DAYS|mtime/i, [job.name]) ?? days);
+  const keepDays = days && (formInBlock(written?.sources, String(days), /DAYS|PRUNE|mtime/i, [job.name]) ?? days);
   const guessed = (command: string) => withVariables(forCompose(command), [job.name, site.node.name], written);
   const guess = (command: string, meaning: string) =>
     [command, command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;

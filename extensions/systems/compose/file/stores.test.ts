@@ -130,6 +130,13 @@ test.each<[string, Service, string]>([
   });
 });
 
+test('the days of a backup are found in any variable that its script gives to find', () => {
+  const nightly = withScript('postgres', 'pg_dump >/backups/a.sql\nfind /backups -mtime "+$PRUNE" -delete', {
+    PRUNE: '9',
+  });
+  expect(blockFor({ db, nightly }).backup.keepDays).toBe(9);
+});
+
 test('an inline loop is proposed without its schedule and its password', () => {
   const script =
     'set -e\nwhile true; do PGPASSWORD=hunter22 pg_dump -h db >/backups/$$(date +%F).sql; sleep 86400; done';
