@@ -34,6 +34,8 @@ export interface Behaviour {
   readonly restoreFileRules?: RestoreFileRules;
   /** It is to get the scenarios of a stepped frontend. */
   readonly isDense?: boolean;
+  /** It is one of many that each run a scenario once, so it keeps no steps for the next run. */
+  readonly isForgetful?: boolean;
 }
 
 /**
@@ -47,12 +49,15 @@ export function memoryAdapter(
     snapshotRules = referenceSnapshotRules,
     restoreFileRules = referenceRestoreFileRules,
     isDense,
+    isForgetful,
   }: Behaviour = {},
   target = 'memory',
 ): SyncAdapter {
-  const tablets = rules === referenceRules ? tabletRuns : tabletRunsBy(withEffects(rules));
+  const tablets = rules === referenceRules ? tabletRuns : tabletRunsBy(withEffects(rules), isForgetful);
   const sharedData =
-    snapshotRules === referenceSnapshotRules ? sharedDataRuns : sharedDataRunsBy(withSnapshotEffects(snapshotRules));
+    snapshotRules === referenceSnapshotRules
+      ? sharedDataRuns
+      : sharedDataRunsBy(withSnapshotEffects(snapshotRules), isForgetful);
   let laws: Laws | undefined;
   return {
     mode: 'sync',

@@ -44,10 +44,15 @@ type Step<State, Result> = (state: State, command: Command, choose: (count: numb
 /** A session may go on for ever, and must not keep all of its states. */
 const MOST_STEPS = 200;
 
-/** A machine that has not run yet. */
+/**
+ * A machine that has not run yet.
+ *
+ * @param isForgetful whether it remembers no steps. If many machines take turns, collecting their states costs more than it saves.
+ */
 export function newRecall<State, Result extends { readonly state: State }>(
   startOf: (profile: Profile, topology: Topology) => State,
   step: Step<State, Result>,
+  isForgetful = false,
 ): Recall<State, Result> {
   let latest: { readonly topology: Topology; readonly run: RecordedRun<State, Result> } | undefined;
   const recall = (topology: Topology, profile: Profile) =>
@@ -58,6 +63,7 @@ export function newRecall<State, Result extends { readonly state: State }>(
       latest = { topology, run };
     },
     begin: (topology, profile) => {
+      if (isForgetful) return following([], startOf(profile, topology), step);
       const earlier = recall(topology, profile);
       const start = earlier?.start ?? startOf(profile, topology);
       const steps: RecordedStep<Result>[] = [];
@@ -72,7 +78,7 @@ function following<State, Result extends { readonly state: State }>(
   earlier: readonly RecordedStep<Result>[],
   start: State,
   step: Step<State, Result>,
-  record: RecordedStep<Result>[],
+  record?: RecordedStep<Result>[],
 ): Run<State, Result> {
   let ahead = earlier;
   let state = start;
@@ -86,7 +92,7 @@ function following<State, Result extends { readonly state: State }>(
     },
     keep: (kept) => {
       if (ahead[taken] !== kept) ahead = [];
-      if (taken < MOST_STEPS) record.push(kept);
+      if (taken < MOST_STEPS) record?.push(kept);
       taken += 1;
       state = kept.result.state;
       return kept.result;

@@ -35,7 +35,7 @@ export function variedAdapter(profile: Profile, variants: readonly SoundVariant[
   );
   const names = variants.map(({ name }) => name).join('+');
   const inForce: Profile = Object.assign({ ...profile }, ...stated);
-  const adapter = memoryAdapter(varied, { rules, snapshotRules }, `memory:${names}`);
+  const adapter = memoryAdapter(varied, { rules, snapshotRules, isForgetful: true }, `memory:${names}`);
   return { ...adapter, inForce, isSound: true, open: (topology) => variants.reduce(shownBy, adapter.open(topology)) };
 }
 

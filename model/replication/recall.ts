@@ -3,8 +3,8 @@ import { type Rules, referenceRules } from './rules.ts';
 import { initialState, step } from './step.ts';
 
 /** Runs of clusters that keep replicated tablets by these rules. */
-export function tabletRunsBy(rules: Rules) {
-  return newRecall(initialState, step.bind(undefined, rules));
+export function tabletRunsBy(rules: Rules, isForgetful?: boolean) {
+  return newRecall(initialState, step.bind(undefined, rules), isForgetful);
 }
 
 /** Those of the reference. */

@@ -3,8 +3,8 @@ import { referenceSnapshotRules, type SnapshotRules } from './rules.ts';
 import { initialSharedDataState, sharedDataStep } from './step.ts';
 
 /** Runs of shared-data clusters that work by these rules. */
-export function sharedDataRunsBy(rules: SnapshotRules) {
-  return newRecall(initialSharedDataState, sharedDataStep.bind(undefined, rules));
+export function sharedDataRunsBy(rules: SnapshotRules, isForgetful?: boolean) {
+  return newRecall(initialSharedDataState, sharedDataStep.bind(undefined, rules), isForgetful);
 }
 
 /** Those of the reference. */
