@@ -3,6 +3,9 @@ import { MAX_FRAGMENT_BYTES } from './constants.ts';
 const HEADER_BYTES = 4;
 const FIRST_CAPACITY_BYTES = 512;
 
+/** Nearly all cells and names of columns are like this. Calling Node.js to encode one costs more than copying it here. */
+const SHORT_ASCII = /^[ -~]{0,40}$/;
+
 /** Builds the packets of one reply in one buffer, so that the reply costs one socket write. Sequence ids count on from `firstSequenceId`. */
 export class PacketWriter {
   #buffer = Buffer.allocUnsafe(FIRST_CAPACITY_BYTES);
@@ -106,6 +109,7 @@ export class PacketWriter {
 
   /** Length-encoded UTF-8 text. */
   lenencText(value: string): this {
+    if (SHORT_ASCII.test(value)) return this.#shortAscii(value);
     const byteLength = Buffer.byteLength(value, 'utf8');
     return this.lenencInt(byteLength).#encoded(value, byteLength);
   }
@@ -133,6 +137,14 @@ export class PacketWriter {
   /** Position of the next byte, for {@link setBits}. */
   get position(): number {
     return this.#offset;
+  }
+
+  #shortAscii(value: string): this {
+    this.#reserve(1 + value.length);
+    this.#buffer[this.#offset] = value.length;
+    for (let nth = 0; nth < value.length; nth += 1) this.#buffer[this.#offset + 1 + nth] = value.charCodeAt(nth);
+    this.#offset += 1 + value.length;
+    return this;
   }
 
   #encoded(value: string, byteLength: number): this {

@@ -10,6 +10,11 @@ export type { ParseResult } from './parser.ts';
 export type * from './statement.ts';
 export type * from './syntax.ts';
 
+/** A client that watches a cluster sends the same few short statements after every command, so these are parsed once. */
+const kept = new Map<string, ParseResult>();
+const MOST_KEPT = 1_000;
+const LONGEST_KEPT = 300;
+
 /**
  * Reads one statement of the StarRocks SQL subset that the reference server understands. Pure; never throws.
  * @param sql the statement, of any origin, with at most one `;` at its end
@@ -17,6 +22,14 @@ export type * from './syntax.ts';
  * @returns the statement, or the 1-based position and one sentence for the first thing that is wrong
  */
 export function parseStatement(sql: string, params: readonly Param[]): ParseResult {
+  if (params.length > 0 || sql.length > LONGEST_KEPT) return parseAnew(sql, params);
+  const result = kept.get(sql) ?? parseAnew(sql, params);
+  if (kept.size >= MOST_KEPT) kept.clear();
+  kept.set(sql, result);
+  return result;
+}
+
+function parseAnew(sql: string, params: readonly Param[]): ParseResult {
   const lexed = tokenize(sql);
   if (!lexed.ok) return lexed;
   const bound = bindParams(lexed.tokens, params);
