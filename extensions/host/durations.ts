@@ -14,6 +14,10 @@ export const durations = {
     usualSettleMs: 30_000,
     /** A job may start a program for each of thousands of files. */
     withLargeData: (settleMs: number) => 10 * settleMs,
+    /** A fault lasts until the job ends. Database drivers and scripts commonly try for up to a minute before they give up. */
+    lastingFault: (settleMs: number) => 3 * settleMs,
+    /** A job that has waited a fault out once will do so again, so the same fault then ends early. */
+    knownWait: (settleMs: number) => settleMs / 6,
     /** A run may first wait for a lock to expire, and then needs its own time. So may a restore or a listing. */
     run: (commandMs: number) => 2 * commandMs,
     /** A new machine lists and restores all backups before the loss, after it, and again after `setup`. */
@@ -154,8 +158,6 @@ export const durations = {
   composeBackup: {
     /** The least deadline for a command or a start of the database. MySQL needs half of it to recover on a slow machine. */
     settleMs: 60_000,
-    /** A job may wait for its database or for room, and gets them after this time. */
-    patienceMs: 20_000,
     /** A job may lock the writers out while it is held, so the kit waits no longer for their writes. */
     writerMs: 3000,
     /** How often the kit looks whether a job is held or a database serves, and how often it writes beside a backup. */

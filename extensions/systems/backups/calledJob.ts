@@ -14,12 +14,12 @@ import { Interception } from './interception.ts';
 import { observed, type SeenRequest, waits } from './observations.ts';
 import { type BackupStep, type Disturbance, faultNameOf, type Interrupt, isAtPrograms } from './steps.ts';
 import type { WatchedStore } from './store.ts';
-import { notInjected } from './strikes.ts';
+import { lastingFaults, notInjected, waitedOut } from './strikes.ts';
 
 /** Lets a job run, and has its store listed. */
 export interface Job {
-  /** One whole run, which may fail. */
-  runOnce(disturbance?: Disturbance): Promise<void>;
+  /** One whole run, which may fail. `days` pass before it. */
+  runOnce(disturbance?: Disturbance, days?: number): Promise<void>;
   /** Runs until there is a new snapshot. `days` pass before each run. */
   runToSuccess(days?: number): Promise<void>;
   /** Gives the clean-up its time. `days` pass before each further run. */
@@ -45,6 +45,8 @@ export class CalledJob implements Job {
   readonly #driver: Backups;
   #cleanRunMs = 0;
   #started: Promise<unknown>[] = [];
+  /** The faults that the job has waited out. */
+  readonly #waitedOut = new Set<string>();
 
   constructor(readonly store: WatchedStore) {
     this.#run = store.run;
@@ -78,10 +80,11 @@ export class CalledJob implements Job {
   }
 
   /**
-   * Only a source that changes, or that lies behind a link, can still be saved whole. A service may also wait for its
-   * database, or copy its files.
+   * Only a source that changes, or that lies behind a link, can still be saved whole. A service may also copy the files
+   * of its database.
    */
   #expectEffectOf(fault: SourceFault): void {
+    if (this.runs.latest.hasWaitedOut) return;
     if (this.runs.latest.wasSpared)
       this.noteNotInjected(fault, 'it saw no moment at which the job had read only a part');
     else if (
@@ -209,7 +212,7 @@ export class CalledJob implements Job {
     driver.intercept?.(take);
     if (this.showsPrograms || isAtPrograms(disturbance)) driver.interceptPrograms?.(take);
     this.#started = [this.#start()];
-    if (isDisturbed && !(await this.#ends(requests, this.#run.settleMs))) await this.#relent(requests);
+    if (isDisturbed) await this.#holdFault(requests, disturbance);
     await this.#awaitEnd(requests);
     requests.lift();
     driver.intercept?.();
@@ -218,12 +221,29 @@ export class CalledJob implements Job {
     [this.#cleanRunMs, this.cleanRequests] = [performance.now() - beganMs, this.runs.latest.requests];
   }
 
+  /** A fault lasts until the job ends, since only a job that gives up shows how it fails. */
+  async #holdFault(requests: Interception, disturbance: Disturbance | undefined): Promise<void> {
+    const { settleMs } = this.#run;
+    const lasting = lastingFaults.find((each) => disturbance && each === faultNameOf(disturbance));
+    const fault = lasting ?? (this.store.isFaulty ? 'denial' : undefined);
+    if (fault === undefined) return (await this.#ends(requests, settleMs)) ? undefined : this.#relent(requests);
+    const ms = durations.backups.lastingFault(settleMs);
+    if (await this.#ends(requests, this.#waitedOut.has(fault) ? durations.backups.knownWait(settleMs) : ms)) return;
+    this.#waitedOut.add(fault);
+    observed.waitedOut.record(this.#run, Math.round(ms));
+    // Files that came back beside a running job would be saved in part, through no flaw of the job.
+    if (lasting && disturbance?.do === 'breakSource' && !this.#driver.endFault)
+      throw new Stopped(waitedOut(ms, lasting));
+    await this.#relent(requests);
+  }
+
   /** A job may retry for as long as the fault lasts. Where its requests are seen, kills show what the store holds meanwhile. */
   async #relent(requests: Interception): Promise<void> {
     if (!this.#driver.intercept || (!this.isProcess && !this.runs.latest.disturbance)) await this.store.listInMotion();
     requests.lift();
     await this.store.allowAll();
     if (this.runs.latest.disturbance?.do === 'fillTemp') await this.#driver.limitTemporaryFiles?.();
+    if (this.runs.latest.hasWaitedOut) await this.#driver.endFault?.();
   }
 
   async #awaitEnd(requests: Interception): Promise<void> {

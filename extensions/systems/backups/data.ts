@@ -27,6 +27,7 @@ export const dataSorts = [
   'json',
   'long-rows',
   'long-tables',
+  'indexes',
   'foreign-keys',
   'generated-columns',
   'empty-tables',
@@ -58,6 +59,7 @@ export const databaseObjects = [
   'json',
   'foreign key',
   'generated column',
+  'index',
 ] as const;
 
 /** One of {@link databaseObjects}. */

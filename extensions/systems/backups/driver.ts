@@ -150,6 +150,8 @@ export interface JobControls {
   sourceDamage(): string | undefined | Promise<string | undefined>;
   /** Whether the fault of the source has taken effect since then. Some strike only when the job reads certain data. */
   hasSourceFaultStruck(): boolean;
+  /** Gives a running job the database or the room for which it waits. */
+  endFault(): Promise<unknown>;
   /** Stores the objects of other jobs under similar prefixes and gives their keys, or removes them. */
   neighbour(on: boolean): Promise<readonly string[]>;
   /** Kills the running job. */

@@ -82,6 +82,7 @@ export const backups: Kind<Backups, BackupStep> = {
     neighbour: 'function?',
     killRun: 'function?',
     hasSourceFaultStruck: 'function?',
+    endFault: 'function?',
     limitTemporaryFiles: 'function?',
     restoreAgain: 'function?',
     deletedByRestores: 'function?',

@@ -112,6 +112,8 @@ export const observed = {
   source: observation('source', words),
   /** The fault of the source has not taken effect in this run. */
   spared: observation('spared', flag, () => 'the fault of the source did not strike'),
+  /** The job was still running when its fault had lasted for so many milliseconds, and the kit has ended the fault. */
+  waitedOut: observation('waitedOut', natural, () => 'the job still waits, so the fault ends'),
   /** A fault has not struck although the machine allows it, for this reason. */
   notInjected: observation('notInjected', words, (reason) => reason),
   /** The store has been given a state that a power loss can leave. */

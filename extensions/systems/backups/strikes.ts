@@ -3,9 +3,30 @@
  * asked for proves nothing about the job, so its scenario must not count.
  */
 
+import { seconds } from '../history/run.ts';
 import type { JobRun } from './checks/runs.ts';
 import type { Backups, FaultName, Served } from './driver.ts';
 import type { SeenRequest } from './observations.ts';
+
+/** The faults that go on until the run ends. The others strike once, or do not keep the job from working. */
+export const lastingFaults: readonly FaultName[] = [
+  'refuse-retries',
+  'refuse-rest',
+  'full-disk',
+  'full-tmp',
+  'unreadable',
+  'unreadable-folder',
+  'missing',
+  'empty',
+  'unreachable',
+  'dying',
+];
+
+/** Why a run shows nothing about failures, and how to see the job give up. */
+export function waitedOut(ms: number, fault?: FaultName): string {
+  const forEver = fault ? `. If it never does, declare \`notPromised: {${fault}: it waits}\`` : '';
+  return `the job still waited when its fault had lasted ${seconds(ms)}, so nothing shows what it does when it gives up. If it gives up later, raise \`settleSeconds\` (\`settleMs\` outside a job file) to a third of that time${forEver}`;
+}
 
 /** Whether the store has not carried a request out. S3 fails some changes with the status 200. */
 export function isRefused({ kind, status, changed }: Served & Pick<SeenRequest, 'kind'>, isOnDisk: boolean): boolean {

@@ -7,6 +7,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import { NIGHTS, ORDINARY_NIGHTS, situations } from '../goals.ts';
 import { observed } from '../observations.ts';
+import { waitedOut } from '../strikes.ts';
 import { hasGainedDigit } from './counter.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
@@ -39,10 +40,22 @@ class Coverage {
     if (notInjected) context.failedToInject(notInjected);
     const crash = observed.crash.in(event);
     if (crash?.hasNoDisk) context.cannotCheck(crash.text);
+    const waitedMs = observed.waitedOut.in(event);
+    if (waitedMs !== undefined) this.#waitedOut(waitedMs);
     if (refusals) this.#refused(refusals);
     if (listing) this.#listed(line);
     if (listing?.isAtRest) this.#ran();
   };
+
+  /**
+   * A job that waits for its source has met nothing, so its scenario stays undecided. One that retries a request has met
+   * the refusals, and what the store holds meanwhile is judged. Only what it would report in the end is unknown.
+   */
+  #waitedOut(ms: number): void {
+    const { disturbance } = this.#runs.latest;
+    if (disturbance?.do === 'breakSource') this.context.doubts(waitedOut(ms, disturbance.fault));
+    else this.context.cannotCheck(waitedOut(ms), 'SN-25');
+  }
 
   #refused(count: number): void {
     const [request, other] = this.#runs.denying;
@@ -70,7 +83,8 @@ class Coverage {
 
   #ran(): void {
     const { context } = this;
-    const { line, disturbance, requests, hit, crash, wasDenied, wasSpared } = this.#runs.latest;
+    const { line, disturbance, requests, hit, crash, wasDenied, wasSpared, hasWaitedOut } = this.#runs.latest;
+    if (hasWaitedOut) return;
     if (disturbance?.do === 'breakSource') context.saw(situations.faced(disturbance.fault), line);
     if (disturbance?.do === 'breakSource' && !wasSpared) context.saw(situations[disturbance.fault], line);
     if (this.#runs.hasVariedData && this.#repository.hasLatest) context.saw(situations.changeData, line);

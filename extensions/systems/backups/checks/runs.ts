@@ -26,6 +26,8 @@ export interface JobRun extends RunBegins {
   crash?: DiskCrash;
   /** Whether the fault of its source has failed to take effect. */
   wasSpared?: boolean;
+  /** Whether it has outlasted its fault, and so has not had to fail. */
+  hasWaitedOut?: boolean;
   /** Whether the store has denied it anything. */
   wasDenied?: boolean;
   /** The line in which it reported success. */
@@ -164,6 +166,7 @@ export class Runs implements View {
     if (restore) this.#restored(restore, line);
     for (const trait of observed.traits.in(event) ?? []) this.traits.add(trait);
     if (observed.spared.in(event)) this.latest.wasSpared = true;
+    if (observed.waitedOut.in(event) !== undefined) this.latest.hasWaitedOut = true;
     if (!observed.refusals.in(event)) return;
     this.latest.wasDenied = true;
     const isFull = this.context.header.driver.storesFiles && this.denying.has('put');

@@ -132,6 +132,7 @@ async function open(
     deletedByRestores: () => listings.deleted,
     sourceDamage: () => source.damage(),
     hasSourceFaultStruck: () => source.hasFaultStruck,
+    ...(hasDatabase(job) && { endFault: () => source.endRun() }),
     async limitTemporaryFiles(bytes) {
       if (bytes !== undefined) await source.grow(new Date(clock.nowMs));
       await place.overlay?.leaveRoom(bytes);

@@ -4,15 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durations } from '../../../host/durations.ts';
 import type { DiskCrash, Interceptor, JobRequest, SourceFault } from '../../backups/driver.ts';
 import { BEGINNING, MIDDLE } from '../../backups/steps.ts';
-import { within } from '../../history/run.ts';
 import { FOR_A_REMOTE, remoteProgramOf } from '../file/destinations.ts';
 import { viewOf } from '../file/view.ts';
-import type { Ended } from './commands.ts';
 import { Hold, type Reading } from './hold.ts';
 import type { Listings } from './listings.ts';
 import type { Parts } from './parts.ts';
 
-const { patienceMs, writerMs, pollMs } = durations.composeBackup;
+const { writerMs, pollMs } = durations.composeBackup;
 /** The first round may have begun before the job was held. */
 const ROUNDS_WHILE_HELD = 3;
 /** How programs say that they have not reached a server. */
@@ -64,7 +62,7 @@ export class Nights {
       hasEnded = true;
     });
     const load = this.#fault === 'changing' ? this.#load(() => hasEnded) : undefined;
-    await Promise.all([this.#inTheMiddle(() => hasEnded), this.#relentAfter(running), load]);
+    await Promise.all([this.#inTheMiddle(() => hasEnded), load]);
     const { failure } = await running;
     await this.fill(false);
     if (failure !== undefined && !this.#hasWorked) {
@@ -77,6 +75,11 @@ export class Nights {
     }
     this.#hasWorked = true;
     if (failure !== undefined) throw new Error(failure);
+  };
+
+  readonly endFault = async (): Promise<void> => {
+    await this.fill(false);
+    await this.parts.database.live();
   };
 
   /** Kills the container of the job, and starts it again. */
@@ -150,12 +153,5 @@ export class Nights {
       this.#rounds += 1;
     }
     await sample.work(operations);
-  }
-
-  /** A job may wait for its database or for room. It gets both after a while. */
-  async #relentAfter(running: Promise<Ended>): Promise<void> {
-    if ((await within(patienceMs, () => running)).is !== 'pending') return;
-    await this.fill(false);
-    await this.parts.database.live();
   }
 }

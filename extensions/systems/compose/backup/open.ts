@@ -125,6 +125,7 @@ async function openCopy(starts: FirstStart, layout: Layout, isFirst: boolean): P
     list: listings.list,
     intercept: nights.intercept,
     killRun: nights.killRun,
+    endFault: nights.endFault,
     crashDisk: nights.crashDisk,
     hasSourceFaultStruck: () => nights.hasFaultStruck,
     deny: (request, on) => nights.fill(request === 'put' && on),

@@ -70,6 +70,11 @@ const common = {
     'CREATE TABLE computed (net integer, gross integer GENERATED ALWAYS AS (2 * net) STORED, note varchar(9))',
     "INSERT INTO computed (net, note) VALUES (21, 'last')",
   ],
+  // SQLite makes no index for a primary key that is an integer.
+  index: [
+    ...tableOf('indexed_rows', 'name varchar(9) PRIMARY KEY, code integer UNIQUE, note varchar(9)', "'first', 1, 'kept'"),
+    'CREATE INDEX rows_by_note ON indexed_rows (note)',
+  ],
   'empty table': ['CREATE TABLE empty_table (id integer)'],
   view: ['CREATE VIEW some_view AS SELECT 1 AS one'],
 };
@@ -227,7 +232,8 @@ export const sqliteDialect: Dialect = {
     const items: Item[] = [];
     const all = await query('SELECT type, name FROM sqlite_master');
     for (const { type, name } of all.map((row) => ({ type: String(row.type), name: String(row.name) })))
-      if (!name.startsWith('sqlite_'))
+      // The indexes of keys have names of SQLite's own, as its internal tables do.
+      if (type === 'index' || !name.startsWith('sqlite_'))
         items.push({ type, name, ...(type === 'table' && { rows: await sqliteRows(query, name) }) });
     for (const { type, name } of await query(SQLITE_COLUMNS)) items.push({ type: String(type), name: `of ${name}` });
     // A dump that is loaded may leave several rows for one table here, of which the highest is the true one.

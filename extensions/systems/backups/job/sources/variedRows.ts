@@ -25,6 +25,7 @@ const sortsOfTables = new Map<string, DataSort>([
 ]);
 const sortsOfTypes = new Map<string, DataSort>([
   ['sequence', 'sequences'],
+  ['index', 'indexes'],
   ['view', 'views'],
   ['trigger', 'triggers'],
   ['routine', 'routines'],
