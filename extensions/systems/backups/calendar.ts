@@ -1,12 +1,13 @@
 /**
- * Runs a backup job without faults on chosen simulated days, so that a few runs show how the job would keep and expire
- * its snapshots over a year. The days include the end of a year and the ends of weekly and monthly retention periods.
+ * Runs a backup job on chosen simulated days, so that a few runs show how the job would keep and expire its snapshots
+ * over a year. The days include the ends of a week, a month and a year, both with runs that work and with runs that fail.
  */
 
 import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
 import { NIGHTS } from './goals.ts';
-import { daysToExpiry, monthOf } from './retention.ts';
+import { AROUND_NEW_MONTH, daysToExpiry, monthOf, WEEK } from './retention.ts';
+import { isOffered, type NightlyFault, nightlyFaults } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 
 /** The most runs that are spent to let a counter gain a digit. */
@@ -18,14 +19,23 @@ const aroundNewYear = { before: 5, nights: 7 };
 /** The most weeks in a row in which the job runs each night. */
 const MOST_WEEKS = 5;
 
-/** Lets a job run without faults. */
+/** A job may keep two periods more than it promises, and give up one to make room. The period after those decides. */
+const SPARE_PERIODS = 4;
+/** A job may spare its backups in the first run after they have all expired, and lose them in the second. */
+const RUNS_AFTER_EXPIRY = 2;
+
+/** Chooses the days on which a job runs. */
 export class Calendar {
   readonly #runs: Runs;
 
-  /** @param runAfter lets so many days pass, and runs the job until it has made a snapshot and cleaned up. */
+  /**
+   * @param runAfter ends all faults, lets so many days pass, and runs the job until it has made a snapshot and cleaned up.
+   * @param failAfter lets so many days pass, and runs the job once with a fault.
+   */
   constructor(
     private readonly store: WatchedStore,
     private readonly runAfter: (days: number) => Promise<void>,
+    private readonly failAfter: (days: number, fault: NightlyFault) => Promise<void>,
   ) {
     this.#runs = store.run.view(Runs);
   }
@@ -49,9 +59,21 @@ export class Calendar {
     while (driver.firstDay !== undefined && repository.finished < NIGHTS);
   }
 
+  /** Lets runs fail on each day of a week, and on until all snapshots could have been replaced or have expired. */
+  async failingNights(fault: NightlyFault): Promise<void> {
+    const { driver, repository } = this.store;
+    const { outageRuns, horizonDays } = repository.retention;
+    const nights = driver.firstDay === undefined ? this.#week() : this.#aroundNewMonth();
+    const further = Math.max(outageRuns - nights.length, horizonDays > 0 ? RUNS_AFTER_EXPIRY : 0);
+    await this.#fail(fault, nights);
+    for (let runs = 0; runs < further && !this.#runs.latest.hasWaitedOut; runs += 1)
+      await this.failAfter(repository.retention.outageDays(this.#runs.today), fault);
+  }
+
   /**
    * Runs the job each night through whole weeks and a whole month, whichever day it takes for theirs. It then runs on the
-   * first and the last day of each month, until those periods have left their tiers.
+   * first and the last day of each month, until those periods have left their tiers. Runs fail after each of the two
+   * parts, when its tiers are full.
    */
   async tiers(): Promise<void> {
     const { driver, repository } = this.store;
@@ -62,7 +84,41 @@ export class Calendar {
     const lastNight = Math.max(start + inRow, keepMonthly > 0 ? monthOf(start).last + 1 : 0);
     await this.runAfter(start - this.#today);
     while (this.#today < lastNight) await this.runAfter(1);
+    await this.#wearDown(keepWeekly, () => this.#week());
     while (this.#today < start + horizonDays) await this.runAfter(Math.max(1, monthOf(this.#today).last - this.#today));
+    if (keepMonthly > 0) await this.#wearDown(keepMonthly, () => this.#aroundNewMonth());
+  }
+
+  /** Repeats some failing nights with each fault for as long as they change the snapshots, and then lets the job recover. */
+  async #wearDown(periods: number, nights: () => readonly number[]): Promise<void> {
+    const { driver, repository } = this.store;
+    const held = () => JSON.stringify(repository.restorable.map(({ id, version }) => [id, version]).sort());
+    for (const fault of nightlyFaults.filter((each) => isOffered({ do: 'failingNights', fault: each }, driver))) {
+      let before: string | undefined;
+      for (let rounds = 0; rounds < periods + SPARE_PERIODS && before !== held(); rounds += 1) {
+        before = held();
+        await this.#fail(fault, nights());
+      }
+    }
+    await this.runAfter(1);
+  }
+
+  /** @param nights the days that pass before each run. A job that waits its fault out would do so on each of them. */
+  async #fail(fault: NightlyFault, nights: readonly number[]): Promise<void> {
+    for (const days of nights) {
+      await this.failAfter(days, fault);
+      if (this.#runs.latest.hasWaitedOut) return;
+    }
+  }
+
+  #week(): readonly number[] {
+    return Array.from({ length: WEEK }, () => 1);
+  }
+
+  /** Jobs make their monthly backup on the last day of a month, on the first, or on some day of the first week. */
+  #aroundNewMonth(): readonly number[] {
+    const toLastDay = monthOf(this.#today + 1).last - this.#today;
+    return Array.from({ length: AROUND_NEW_MONTH }, (_, nth) => (nth === 0 ? toLastDay : 1));
   }
 
   get #today(): number {

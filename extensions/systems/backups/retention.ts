@@ -21,6 +21,10 @@ export interface Tier {
   earliestOn(today: number): number;
 }
 
+export const WEEK = 7;
+/** So many nights are the last of a month and the first week of the next. */
+export const AROUND_NEW_MONTH = 1 + WEEK;
+
 const DAY_MS = 86_400_000;
 /** Names with two digits for the year go wrong in 2100, so the clock stops leaping after so many days. */
 const LONGEST_CALENDAR = 24_000;
@@ -68,6 +72,8 @@ export class Retention {
   readonly keepsAll: boolean;
   /** Each snapshot that is younger stays. */
   readonly days: number;
+  /** The part of those days that is a tier, and so is not used up by runs that fail. */
+  readonly daily: number;
   readonly tiers: readonly Tier[];
   /** Whether the promise counts days, weeks or months. Such a job may expire by age or by number. */
   readonly isTiered: boolean;
@@ -83,6 +89,7 @@ export class Retention {
     this.keep = keep;
     this.keepsAll = promise.keepsAll === true;
     this.days = Math.max(keepDays, keepDaily);
+    this.daily = keepDaily;
     this.tiers = tiersOf(promise);
     this.isTiered = keepDaily + keepWeekly + keepMonthly > 0;
     this.horizonDays = Math.max(this.days, 7 * keepWeekly, 31 * keepMonthly);

@@ -15,7 +15,7 @@ import { isFatal } from './interception.ts';
 import { observed } from './observations.ts';
 import { RestoreSweeps } from './restoreSweeps.ts';
 import { ScheduledJob } from './scheduledJob.ts';
-import { type BackupStep, type Disturbance, type FirstFault, isSourceFault } from './steps.ts';
+import { type BackupStep, type Disturbance, type FirstFault, isSourceFault, type NightlyFault } from './steps.ts';
 import { WatchedStore } from './store.ts';
 import { notInjected } from './strikes.ts';
 import { RequestSweeps, sweepObjects } from './sweeps.ts';
@@ -34,6 +34,11 @@ const harmless: readonly BackupStep['do'][] = [
 /** Whether a step does so much for each file that it would take hours with thousands of them. */
 function growsWithEachFile(step: BackupStep): boolean {
   return step.do === 'shortPages' || (step.do === 'interruptAfter' && ['power', 'full-disk'].includes(step.fault));
+}
+
+/** The days between the runs that fill the store for a step; as retention has it when absent. */
+function daysOf(step: BackupStep): number | undefined {
+  return step.do === 'nights' || ('days' in step && step.days === 1) ? 1 : undefined;
 }
 
 /** Plays scenarios on a backup job. Each step but `once` and `changeData` finds a store that holds all the snapshots that the job keeps. */
@@ -57,18 +62,23 @@ export class BackupSession implements Session<BackupStep> {
     const { intervalMs } = driver;
     this.#job = intervalMs === undefined ? new CalledJob(this.#store) : new ScheduledJob(this.#store, intervalMs);
     this.#sweeps = this.#job instanceof CalledJob ? new RequestSweeps(this.#job, () => this.#recover()) : undefined;
-    this.#calendar = new Calendar(this.#store, (days) => this.#recover(days));
+    this.#calendar = new Calendar(
+      this.#store,
+      (days) => this.#recover(days),
+      (days, fault) => this.#failAfter(days, fault),
+    );
   }
 
   async apply(step: BackupStep): Promise<void> {
     this.#isFirstTry = step.do === 'once';
     if (this.#hasManyFiles && growsWithEachFile(step)) return;
-    if (!this.#isFirstTry && step.do !== 'changeData') await this.#fill();
+    if (!this.#isFirstTry && step.do !== 'changeData') await this.#fill(daysOf(step));
     this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
       case 'backup':
         return this.#repeat(step.times, undefined, step.days);
       case 'breakSource':
+        return this.#repeat(step.times, step, step.days);
       case 'shortPages':
         return this.#repeat(step.times, step);
       case 'fillTemp':
@@ -97,7 +107,12 @@ export class BackupSession implements Session<BackupStep> {
       case 'neighbour':
         return this.#setNeighbour(true);
       case 'nights':
+        // A job may promote a backup to its weekly tier on one day only, which the leaps of other scenarios would skip.
+        if (this.#store.repository.retention.isTiered) this.run.isReusable = false;
         return this.#calendar.nights(step.until);
+      case 'failingNights':
+        await this.#calendar.failingNights(step.fault);
+        return this.#store.allowAll();
       case 'calendar':
         return this.#calendar.tiers();
       default:
@@ -116,7 +131,7 @@ export class BackupSession implements Session<BackupStep> {
     this.#isRecovering = false;
     await this.#setNeighbour(false);
     // A job file meets each fault once before its store is full.
-    await this.#fill(this.driver.renewSource && 1);
+    await (this.driver.renewSource ? this.#fill(1, 1) : this.#fill());
     if (!this.#isFitForMore()) this.run.isReusable = false;
   }
 
@@ -140,8 +155,15 @@ export class BackupSession implements Session<BackupStep> {
     return !isCrowded && !hasEmptySnapshots && !retention.isWornOut(this.run.view(Runs).today);
   }
 
-  async #fill(snapshots = this.#store.repository.retention.runsToFill): Promise<void> {
-    while (this.#store.repository.finished < snapshots) await this.#job.runToSuccess();
+  async #fill(days?: number, snapshots = this.#store.repository.retention.runsToFill): Promise<void> {
+    while (this.#store.repository.finished < snapshots) await this.#job.runToSuccess(days);
+  }
+
+  /** Each night has only its own fault, so that the job gets as far as that. */
+  async #failAfter(days: number, fault: NightlyFault): Promise<void> {
+    await this.#store.allowAll();
+    if (fault === 'outage') await this.#store.change({ do: 'deny', request: 'put' });
+    await this.#job.runOnce(fault === 'outage' ? undefined : { do: 'breakSource', fault }, days);
   }
 
   async #once(fault: FirstFault): Promise<void> {
@@ -198,7 +220,7 @@ export class BackupSession implements Session<BackupStep> {
 
   async #repeat(times = 1, disturbance?: Disturbance, days?: number): Promise<void> {
     for (let runs = 0; runs < times; runs += 1)
-      await (disturbance || this.#store.isFaulty ? this.#job.runOnce(disturbance) : this.#recover(days));
+      await (disturbance || this.#store.isFaulty ? this.#job.runOnce(disturbance, days) : this.#recover(days));
   }
 
   /** Runs the job without faults until it has made a snapshot and cleaned up. */

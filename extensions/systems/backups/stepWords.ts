@@ -55,7 +55,8 @@ export function describeStep(step: BackupStep): string {
   const run = `run the backup job${'times' in step && step.times !== 1 ? ` ${step.times} times` : ''}`;
   switch (step.do) {
     case 'backup':
-      return step.days === undefined ? run : `${run}, after ${counted(step.days, 'day')}`;
+      if (step.days === undefined) return run;
+      return `${run}, ${(step.times ?? 1) > 1 ? 'each ' : ''}after ${counted(step.days, 'day')}`;
     case 'interrupt':
       return `${run}, and ${actions[step.fault](pointWords(step))}`;
     case 'interruptAfter':
@@ -89,6 +90,8 @@ export function describeStep(step: BackupStep): string {
       return 'store the backups of neighbours under similar prefixes';
     case 'nights':
       return `${run} until it has run ${step.until} times`;
+    case 'failingNights':
+      return `${run} night after night while ${step.fault === 'outage' ? 'uploads are denied' : sourceWords[step.fault]}`;
     case 'calendar':
       return `${run} through the weeks and months of its tiers`;
     default:

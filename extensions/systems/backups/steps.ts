@@ -49,12 +49,18 @@ export type Denial =
 /** One run with a fault of its own. */
 export type Disturbance =
   | Interrupt
-  | { readonly do: 'breakSource'; readonly fault: SourceFault; readonly times?: number }
+  | { readonly do: 'breakSource'; readonly fault: SourceFault; readonly times?: number; readonly days?: number }
   | { readonly do: 'shortPages'; readonly times?: number }
   | { readonly do: 'fillTemp'; readonly bytes: number };
 
 /** What the step `once` can try. An outage is a store that denies all uploads. */
 export type FirstFault = RequestFault | SourceFault | 'outage';
+
+/** What can make a job fail night after night. */
+export const nightlyFaults = ['outage', 'missing', 'unreachable'] as const;
+
+/** One of {@link nightlyFaults}. */
+export type NightlyFault = (typeof nightlyFaults)[number];
 
 /** A step of a scenario for a backup job. */
 export type BackupStep =
@@ -62,6 +68,7 @@ export type BackupStep =
   | Disturbance
   | { readonly do: 'backup'; readonly times?: number; readonly days?: number }
   | { readonly do: 'nights'; readonly until: number }
+  | { readonly do: 'failingNights'; readonly fault: NightlyFault }
   | { readonly do: 'calendar' }
   | { readonly do: 'neighbour' }
   | { readonly do: 'restoreLate' }
@@ -83,7 +90,7 @@ const request = oneOf(storeRequests);
 const fault = oneOf(requestFaults);
 const positive = between(1, 100_000);
 const times = optional('How many runs; 1 when absent.', positive);
-const days = optional('How many days pass before each run without a fault.', between(1, 800));
+const days = optional('How many days pass before each run.', between(1, 800));
 
 export const stepSchema = tagged<BackupStep, 'do'>('do', {
   backup: ['Runs the job, or waits for its next run.', { times, days }],
@@ -122,7 +129,7 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
     { nights: listOf(listOf(changeSchema, 200), 20) },
   ],
   sweepObjects: ['Denies such requests for each object in turn, and from each on.', { request }],
-  breakSource: ['Runs the job while its source has a fault.', { fault: oneOf(sourceFaults), times }],
+  breakSource: ['Runs the job while its source has a fault.', { fault: oneOf(sourceFaults), times, days }],
   shortPages: ['Runs the job while each page of a listing has one entry.', { times }],
   fillTemp: [
     'Runs the job with so many bytes of room for all that it writes outside its store.',
@@ -133,7 +140,14 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
     'Tries a fault in one run. It does not first let the store fill up.',
     { fault: oneOf([...requestFaults, ...sourceFaults, 'outage']) },
   ],
-  calendar: ['Runs the job each night for some weeks, and then twice a month until the longest tier has passed.', {}],
+  failingNights: [
+    'Runs the job with a fault on each day of a week, and then until all its backups could have been replaced or have expired.',
+    { fault: oneOf(nightlyFaults) },
+  ],
+  calendar: [
+    'Runs the job each night for some weeks, and then twice a month until the longest tier has passed. Runs that fail follow each part.',
+    {},
+  ],
   neighbour: ['Other jobs store their backups under similar prefixes.', {}],
   nights: [
     'Runs the job once a day, until it has run `until` times in all, and on while a counter in its ids is about to gain a digit.',
@@ -147,6 +161,7 @@ const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
   denySome: ['denySome'],
   sweepObjects: ['denySome'],
   nights: ['backup'],
+  failingNights: ['backup', 'renewSource'],
   calendar: ['backup', 'firstDay'],
   interrupt: intercepted,
   interruptAfter: intercepted,
@@ -235,6 +250,10 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
     do: fc.constant('changeData' as const),
     nights: randomChanges(driver.source ?? 'folder').map((nights) => withoutSorts(nights, driver.without)),
   });
+  const days = fc.oneof(
+    fc.record({ do: fc.constant('backup' as const), times: fc.integer({ min: 2, max: 4 }), days: fc.constant(1) }),
+    fc.record({ do: fc.constant('failingNights' as const), fault: fc.constantFrom(...nightlyFaults) }),
+  );
   const any: fc.Arbitrary<BackupStep> = fc.oneof(
     { weight: 3, arbitrary: fc.constant({ do: 'backup' } as const) },
     { weight: 9, arbitrary: interrupt },
@@ -243,6 +262,7 @@ export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
     fc.record({ ...some, count: fc.integer({ min: 1, max: 2 }) }),
     fc.constantFrom<BackupStep>({ do: 'shortPages' }, { do: 'neighbour' }, { do: 'fillTemp', bytes: 4096 }, ...breaks),
     ...(driver.changeData ? [{ weight: 5, arbitrary: changes }] : []),
+    ...(driver.renewSource ? [{ weight: 2, arbitrary: days }] : []),
   );
   return any.filter((step) => isOffered(step, driver));
 }

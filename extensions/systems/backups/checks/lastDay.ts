@@ -14,7 +14,7 @@ export const lastDay: Checker = (context) => {
   let lastStep: number | undefined;
   return (event) => {
     if (event.type === 'scenario')
-      lastStep = event.steps.some((step) => 'days' in step) ? event.steps.length - 1 : undefined;
+      lastStep = event.steps.slice(1).some((step) => 'days' in step) ? event.steps.length - 1 : undefined;
     if (context.step !== lastStep || !observed.listing.in(event)?.isAtRest) return;
     if (repository.hasOneOnLastDay && repository.hasExpired) context.saw(situations.lastDay);
     else

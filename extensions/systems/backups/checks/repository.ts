@@ -9,7 +9,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { ComparedSnapshot } from '../driver.ts';
 import { contentsOf, observed } from '../observations.ts';
-import { dateOf, Retention, type Tier } from '../retention.ts';
+import { AROUND_NEW_MONTH, dateOf, type Period, Retention, type Tier, WEEK } from '../retention.ts';
 import { Runs } from './runs.ts';
 
 /** A snapshot that could once be restored. */
@@ -61,6 +61,8 @@ export class Repository implements View {
   /** The versions whose run has met a fault at a request. A retry or a second run may have saved them twice. */
   readonly #disturbed = new Set<number | undefined>();
   #last: readonly ComparedSnapshot[] = [];
+  /** The days of the latest runs in a row that have added no snapshot. */
+  readonly #failedDays = new Set<number>();
 
   constructor(private readonly context: CheckContext) {
     const { driver } = context.header;
@@ -89,6 +91,8 @@ export class Repository implements View {
     this.hasEmptySnapshots ||= disturbance?.do === 'breakSource' && disturbance.fault === 'empty';
     this.hasEmptySnapshots &&= this.#last.some(({ restorable, partial }) => !restorable && !partial);
     for (const snapshot of this.restorable) this.#add(snapshot);
+    if (this.hasLatest) this.#failedDays.clear();
+    else if (version !== undefined) this.#failedDays.add(version);
     this.hasJustExpired = false;
     for (const [identity, gone] of this.#gone()) {
       if (this.#whyOwed(gone) !== undefined) continue;
@@ -225,18 +229,53 @@ export class Repository implements View {
     // A job that sees no day pass takes all its backups for those of one day.
     if (!this.#seesDaysPass || isUndated) return undefined;
     if (this.#ageOf(rank) < days) return `before it was ${counted(days, 'day')} old`;
-    return tiers.flatMap((tier) => this.#whyTierNeeds(rank, tier) ?? [])[0];
+    return tiers.flatMap((tier) => this.#whyTierNeeds(rank, tier) ?? [])[0] ?? this.#whyUsedUp(rank);
+  }
+
+  /**
+   * Runs that add no snapshot use up none in any tier, so its days stand still from the first of them on. A job that
+   * cleans up first may make room for one more day, week and month.
+   */
+  #whyUsedUp(version: number): string | undefined {
+    const { daily, days, tiers } = this.retention;
+    const [since] = this.#failedDays;
+    if (since === undefined) return undefined;
+    const failedOn = this.#firstDay + since;
+    // By then the job has trimmed what it keeps beyond its promise, so an old snapshot that is left stands for its period.
+    const weekdays = new Set([...this.#failedDays].slice(0, -1).map((day) => day % WEEK));
+    const isChosen = weekdays.size === WEEK && this.#failedDays.size > AROUND_NEW_MONTH && since - version > days + 2;
+    const tier = tiers.find(({ periodOf, earliestOn }) => {
+      const period = periodOf(this.#firstDay + version);
+      const { first, last } = periodOf(failedOn);
+      const isPromised = period.first >= earliestOn(failedOn + last - first + 1);
+      return isPromised && (isChosen || this.#isWhole(period)) && !this.#hasOneOf(period);
+    });
+    const promise = since - version < daily ? `keepDaily: ${daily}` : tier && `${tier.name}: ${tier.count}`;
+    const runs = counted(this.#failedDays.size, 'run');
+    return promise && `after ${runs} in a row that added no backup, although the job promises \`${promise}\``;
   }
 
   /** A job may take any day for that of its week or month, so only a period with a snapshot of each day must keep one. */
   #whyTierNeeds(version: number, { name, count, periodOf, earliestOn }: Tier): string | undefined {
-    const { first, last } = periodOf(this.#firstDay + version);
+    const period = periodOf(this.#firstDay + version);
+    const { first, last } = period;
     if (first < earliestOn(this.#firstDay + this.#runs.today)) return undefined;
-    const versions = Array.from({ length: last - first + 1 }, (_, nth) => first + nth - this.#firstDay);
-    if (!versions.every((each) => this.#finished.has(each) && !this.#disturbed.has(each))) return undefined;
-    if (this.restorable.some((each) => versions.includes(this.#rankOf(each)))) return undefined;
+    if (!this.#isWhole(period) || this.#hasOneOf(period)) return undefined;
     const today = dateOf(this.#firstDay + this.#runs.today);
     return `on ${today}, as the last from ${dateOf(first)} to ${dateOf(last)}, although the job promises \`${name}: ${count}\``;
+  }
+
+  #versionsOf({ first, last }: Period): readonly number[] {
+    return Array.from({ length: last - first + 1 }, (_, nth) => first + nth - this.#firstDay);
+  }
+
+  #isWhole(period: Period): boolean {
+    return this.#versionsOf(period).every((each) => this.#finished.has(each) && !this.#disturbed.has(each));
+  }
+
+  #hasOneOf(period: Period): boolean {
+    const versions = this.#versionsOf(period);
+    return this.restorable.some((each) => versions.includes(this.#rankOf(each)));
   }
 
   #lost(): readonly Violation[] {

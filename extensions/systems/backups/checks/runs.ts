@@ -89,7 +89,7 @@ export class Runs implements View {
   /** The steps that do what a sweep did last. */
   #steps: readonly BackupStep[] | undefined;
   #isNightly = false;
-  /** Whether this scenario has no faults, and only lets days pass. */
+  /** Whether this scenario only lets days pass. The calendar has some runs that fail among them. */
   isCalm = false;
   #denial = '';
   /** The line of the run before the latest. */
@@ -177,6 +177,9 @@ export class Runs implements View {
     const { disturbance } = begun;
     const isRun = disturbance?.do !== 'restoreLate' && disturbance?.do !== 'loseMachine';
     if (isRun) this.count += 1;
+    // The calendar goes on for months after its failing runs, which are not to blame once the job has recovered.
+    const hasRecovered = !this.latest.disturbance && !this.latest.wasDenied && this.latest.success !== undefined;
+    if (this.isCalm && hasRecovered) this.cause = undefined;
     this.#before = this.latest.line;
     this.latest = { ...begun, line, requests: [], starts: 0 };
     // Before the first run there is no backup that could age.

@@ -6,7 +6,7 @@ import { JobError } from '../../backups/job/errors.ts';
 import { placeOf } from '../file/read.ts';
 import { withoutPasswords } from '../file/secrets.ts';
 import type { Stack } from '../stack.ts';
-import { divertDate, variablesFor, WITH_DATE } from './date.ts';
+import { daysToStart, divertDate, variablesFor, WITH_DATE } from './date.ts';
 import type { Layout } from './layout.ts';
 
 /** The keys of `backup` that are commands. */
@@ -40,8 +40,10 @@ export const lastWordsOf = (output: string): string => withoutPasswords(lastLine
 
 /** The commands of one copy. */
 export class BackupCommands {
-  /** How many days `date` is ahead. */
+  /** How many days have passed. */
   day = 0;
+  /** How many days `date` is ahead beyond those. */
+  readonly daysAhead = daysToStart();
   #diverting: Promise<void> | undefined;
 
   constructor(
@@ -59,7 +61,7 @@ export class BackupCommands {
     const running = this.stack.launch(name === 'restore' ? restorer : backup.service, scripts[name], {
       ...variables,
       KIT_COMMAND: command,
-      ...(name === 'run' && variablesFor(this.day)),
+      ...(name === 'run' && variablesFor(this.daysAhead + this.day)),
     });
     running.input.end();
     const [output, failure] = await Promise.all([endOfOutput(running.output), running.ended]);

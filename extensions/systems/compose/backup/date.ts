@@ -8,6 +8,7 @@ import type { Stack } from '../stack.ts';
 import { PROGRAMS } from './layout.ts';
 
 const DAY_SECONDS = 86_400;
+const FRIDAY = 5;
 /** It keeps its name, by which BusyBox knows what to do. */
 const MOVED = '/.tabletproof-real/date';
 
@@ -25,6 +26,18 @@ export const WITH_DATE = `real=${MOVED}
   printf '#!/bin/sh\\nreal=%s seconds=%s\\n%s\\n' "$real" "$KIT_SECONDS" "$KIT_DATE" >${PROGRAMS}/date
   chmod +x ${PROGRAMS}/date
   PATH=${PROGRAMS}:$PATH`;
+
+/**
+ * How many days ahead of the real clock the day before the first run is. That run falls on a Saturday, 30 December, so
+ * that the next two nights cross the ends of a week, a month and a year.
+ */
+export function daysToStart(nowMs = Date.now()): number {
+  const today = Math.floor(nowMs / (1000 * DAY_SECONDS));
+  for (let year = new Date(nowMs).getUTCFullYear() + 1; ; year += 1) {
+    const eve = new Date(Date.UTC(year, 11, 29));
+    if (eve.getUTCDay() === FRIDAY) return eve.getTime() / (1000 * DAY_SECONDS) - today;
+  }
+}
 
 /** The variables of a run that is so many days ahead. */
 export const variablesFor = (days: number) => ({ KIT_DATE: DATE, KIT_SECONDS: `${days * DAY_SECONDS}` });

@@ -91,7 +91,8 @@ export class Listings {
     const isAged = ownFiles(id, this.#now).some((path) => this.parts.volumes.isAged(path));
     if (version === undefined || !isAged) return false;
     // The job may be in another time zone.
-    return [version - 1, version, version + 1].some((day) => hasDateOf(id, Date.now() + day * DAY_MS));
+    const ahead = this.parts.commands.daysAhead + version;
+    return [ahead - 1, ahead, ahead + 1].some((day) => hasDateOf(id, Date.now() + day * DAY_MS));
   }
 
   #notice(changed: readonly string[]): void {
