@@ -20,6 +20,8 @@ const MOST_OBJECTS = 100_000;
 const MOST_OBJECTS_OF_SCHEDULED = 4;
 /** The recording of a run that was killed may lack its last calls, so a point gets further chances. */
 const RECORDINGS = 3;
+/** A shell starts just after its script, or just before the script's first program, so those points stand for its own. */
+const SHELLS = ['sh', 'bash', 'dash', 'env'].map((name) => `${START}${name}`);
 const failingOneRequest: readonly RequestFault[] = ['refuse', 'refuse-retries', 'lose-answer'];
 
 /** Gives a test of whether a sweep that begins now may still try more than it must. Only the user grants time for that. */
@@ -107,14 +109,14 @@ export class RequestSweeps {
     else if (tries.length > 0) this.job.noteNotInjected(fault, 'no run has shown its effect');
   }
 
-  /** The starts of the programs of a clean run, without that of the shell itself. Their rows follow those of the requests. */
+  /** The starts of the programs of a clean run, without those of shells. Their rows follow those of the requests. */
   async #programs(requests: number, fault: RequestFault): Promise<readonly Point[]> {
     const { job } = this;
     const { cleanRequests } = job;
     job.showsPrograms = true;
     await this.recover();
     job.showsPrograms = false;
-    const starts = pointsOf(job.cleanRequests.filter(({ kind }) => kind === 'start')).slice(1);
+    const starts = pointsOf(job.cleanRequests.filter(({ kind, text }) => kind === 'start' && !SHELLS.includes(text)));
     job.cleanRequests = cleanRequests;
     // The row after the last request is that of the end of the run.
     const points = starts.map((point, nth) => ({ ...point, row: requests + 2 + nth }));

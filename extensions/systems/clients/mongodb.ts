@@ -59,6 +59,12 @@ export interface MongodbOptions extends Omit<ClientOptions, 'leader' | 'failover
   readonly database?: string | undefined;
 }
 
+/** A client of MongoDB. */
+export interface MongodbClient extends ReplicationClient {
+  /** Runs a command in the database of the test, on one server. */
+  runCommand(server: string, command: object): Promise<unknown>;
+}
+
 /** Whether an error of the driver says that a write has changed nothing. One of the write concern comes after the write. */
 export function isMongodbRefusal(error: unknown): boolean {
   const [name, code] = [memberOf(error, 'name'), memberOf(error, 'code')];
@@ -169,7 +175,7 @@ function operationsOn(options: MongodbOptions, routes: Routes, on: (server: stri
 }
 
 /** A client that writes to and reads from the primary. It connects to each member directly, whatever name the set has for it. */
-export async function mongodbClient(options: MongodbOptions): Promise<ReplicationClient> {
+export async function mongodbClient(options: MongodbOptions): Promise<MongodbClient> {
   const mongo = await library.load();
   const {
     nodes,
@@ -236,10 +242,11 @@ export async function mongodbClient(options: MongodbOptions): Promise<Replicatio
     await data.collection(ROWS).createIndex({ _id: 1 });
     return { ...basic, ...expiry, ...(setName !== undefined && transactions), serverVersion };
   }
-  return adopted<ReplicationClient>(options, {
+  return adopted<MongodbClient>(options, {
     prepare: (waitMs) => retry(() => routes.write(setUp), waitMs),
     catchUp: () => mongodbCatchUp(on, selfDeclaredLeader(nodes, leads)),
     leads,
+    runCommand: async (server, command) => (await on(server)).command(command),
     async close() {
       isClosed = true;
       // A frozen member would keep the driver waiting.

@@ -9,6 +9,7 @@ import { durations } from '../../../host/durations.ts';
 import { JobError } from '../../backups/job/errors.ts';
 import type { Query } from '../../backups/job/sources/dialect.ts';
 import type { Client, Operations } from '../../clients/client.ts';
+import type { MongodbClient } from '../../clients/mongodb.ts';
 import { postgres } from '../../clients/postgres.ts';
 import type { SqlClient } from '../../clients/sql.ts';
 import { openClient, type Roles } from '../clients.ts';
@@ -22,6 +23,7 @@ const EMPTY = 'find $1 -mindepth 1 -delete';
 const LOAD = `${EMPTY}; cp -a /images/$2/. $1; sync --file-system $1`;
 
 const speaksSql = (client: Client): client is SqlClient => 'query' in client;
+const takesCommands = (client: Client): client is MongodbClient => 'runCommand' in client;
 
 /** The disks that a restore changes. */
 export interface RestoreDisks {
@@ -109,6 +111,13 @@ export class Database {
     if (client === undefined || !speaksSql(client)) throw new RangeError('no SQL server is connected');
     return client.query(this.layout.node, statement);
   };
+
+  /** The same for a command of MongoDB. */
+  async command(command: object): Promise<unknown> {
+    const client = this.#client;
+    if (client === undefined || !takesCommands(client)) throw new RangeError('no MongoDB is connected');
+    return client.runCommand(this.layout.node, command);
+  }
 
   /** Has PostgreSQL write its changes to its files and drop its older log, as it does every few minutes. */
   async checkpoint(): Promise<void> {

@@ -91,7 +91,7 @@ async function startParts(starts: FirstStart, layout: Layout, settleMs: number):
     commands: new BackupCommands(stack, layout),
     database,
     sample: new Sample(),
-    structure: new Structure(layout.cluster.protocol.name, database.query),
+    structure: new Structure(layout.cluster.protocol.name, database),
     volumes,
     bucket,
   };

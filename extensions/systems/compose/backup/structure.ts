@@ -1,5 +1,5 @@
 /**
- * Gives a SQL database the keys, indexes and sequence that any application has, and says which of them a restored
+ * Gives a database the keys, indexes and sequence that any application has, and says which of them a restored
  * database lacks. A dump without them restores every row, and the application then stores duplicates.
  */
 
@@ -11,6 +11,8 @@ import {
   type Query,
 } from '../../backups/job/sources/dialect.ts';
 import { differencesFrom } from '../../backups/job/sources/variedRows.ts';
+import { memberOf } from '../../clients/answers.ts';
+import { mongodb } from '../../clients/mongodb.ts';
 import { mysql } from '../../clients/mysql.ts';
 import { postgres } from '../../clients/postgres.ts';
 
@@ -27,35 +29,74 @@ const tablesWith = (counter: string): readonly string[] => [
   `INSERT INTO ${STEADY}_lines VALUES (1, 1000)`,
 ];
 
-interface Sql {
-  readonly dialect: Dialect;
-  readonly create: readonly string[];
+/** The server that runs now, be it the live or a restored one. */
+export interface Server {
+  readonly query: Query;
+  command(command: object): Promise<unknown>;
 }
 
-const byProtocol = new Map<string, Sql>([
-  [
-    postgres.name,
-    { dialect: postgresDialect, create: [...tablesWith('serial'), `SELECT setval('${STEADY}s_id_seq', 1000)`] },
-  ],
-  [mysql.name, { dialect: mysqlDialect, create: tablesWith('integer AUTO_INCREMENT') }],
+/** How one kind of database gets its structure, and shows it. */
+interface Design {
+  create(server: Server): Promise<unknown>;
+  items(server: Server): Promise<readonly Item[]>;
+}
+
+function inSql(dialect: Dialect, statements: readonly string[]): Design {
+  return {
+    async create({ query }) {
+      for (const statement of statements) await query(statement);
+    },
+    async items({ query }) {
+      const items = await dialect.items(query, PREFIX);
+      return items.filter(({ type, name }) => type !== 'table' || name.startsWith(STEADY));
+    },
+  };
+}
+
+const COLLECTION = `${STEADY}s`;
+
+const inMongodb: Design = {
+  async create(server) {
+    await server.command({ insert: COLLECTION, documents: [{ code: 'first', note: 'kept' }] });
+    const indexes = [
+      { name: 'by_code', key: { code: 1 }, unique: true },
+      { name: 'by_note', key: { note: 1 } },
+    ];
+    await server.command({ createIndexes: COLLECTION, indexes });
+  },
+  async items(server) {
+    const answer = await server
+      .command({ listIndexes: COLLECTION })
+      .catch((error: unknown) => (memberOf(error, 'codeName') === 'NamespaceNotFound' ? {} : Promise.reject(error)));
+    const indexes = memberOf(memberOf(answer, 'cursor'), 'firstBatch');
+    return (Array.isArray(indexes) ? indexes : []).map((index: unknown) => ({
+      type: memberOf(index, 'unique') ? 'unique key' : 'index',
+      name: `${memberOf(index, 'name')} of ${COLLECTION}`,
+    }));
+  },
+};
+
+const byProtocol = new Map<string, Design>([
+  [postgres.name, inSql(postgresDialect, [...tablesWith('serial'), `SELECT setval('${STEADY}s_id_seq', 1000)`])],
+  [mysql.name, inSql(mysqlDialect, tablesWith('integer AUTO_INCREMENT'))],
+  [mongodb.name, inMongodb],
 ]);
 
-/** The structure of the database of one copy. A store without SQL has none. */
+/** The structure of the database of one copy. A store of plain keys has none. */
 export class Structure {
-  readonly #sql: Sql | undefined;
+  readonly #design: Design | undefined;
   #wanted: readonly Item[] = [];
 
-  /** @param query asks the server that runs now, be it the live or a restored one. */
   constructor(
     protocol: string,
-    private readonly query: Query,
+    private readonly server: Server,
   ) {
-    this.#sql = byProtocol.get(protocol);
+    this.#design = byProtocol.get(protocol);
   }
 
   /** Called once on the live database, which has the client's tables. */
   async create(): Promise<void> {
-    for (const statement of this.#sql?.create ?? []) await this.query(statement);
+    await this.#design?.create(this.server);
     this.#wanted = await this.#items();
   }
 
@@ -65,7 +106,6 @@ export class Structure {
   }
 
   async #items(): Promise<readonly Item[]> {
-    const items = (await this.#sql?.dialect.items(this.query, PREFIX)) ?? [];
-    return items.filter(({ type, name }) => type !== 'table' || name.startsWith(STEADY));
+    return (await this.#design?.items(this.server)) ?? [];
   }
 }
