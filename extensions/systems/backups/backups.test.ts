@@ -141,7 +141,7 @@ test('each fault is met before the first night without one, and the certificate 
     'the job was killed at 5 of 5 requests, and each time at least 3 backups could be restored',
   );
   expect(caught.join('\n')).toContain(
-    'in 4 runs, uploads were refused: the job reported failure, and each time 3 backups',
+    'in 7 runs, uploads were refused: the job reported failure, and each time 3 backups',
   );
 });
 
@@ -178,8 +178,12 @@ test('every property has a mutant', () => {
 });
 
 test.for(freedoms)('a sound job conforms, called or scheduled (%#)', { tags: 'long' }, async (traits) => {
-  expect(complaints(await check(() => memoryBackups(...traits), { runs: 20 }))).toEqual([]);
-  expect(complaints(await check(() => memoryBackups(...traits, 'controlled'), { runs: 20 }))).toEqual([]);
+  // A job that never gives up cannot show what it would report then.
+  const unchecked = traits.includes('retries') ? [expect.stringMatching(/^SN-25: the job still waited/)] : [];
+  for (const all of [traits, [...traits, 'controlled' as const]]) {
+    const result = await check(() => memoryBackups(...all), { runs: 20 });
+    expect([result.verdict, complaints(result)]).toEqual(['conforms', unchecked]);
+  }
   expect(complaints(await check(() => memoryBackups(...traits, 'scheduled', 'racy listing'), { runs: 1 }))).toEqual([]);
 });
 

@@ -28,11 +28,31 @@ const isSaturday = (day: number): boolean => day % 7 === 2;
 const isFirstOfMonth = (day: number): boolean => month(day) === day;
 const isFirstSunday = (day: number): boolean => day % 7 === 3 && day - month(day) < 7;
 
-/** A job whose runs always succeed unless the store denies them, and that then deletes what no policy keeps. */
+/** What any of some policies keeps. */
+const anyOf =
+  (...policies: readonly Policy[]): Policy =>
+  (days, today) =>
+    days.filter((day) => policies.some((policy) => policy(days, today).includes(day)));
+
+/** The newest snapshots of certain days. */
+const newest =
+  (count: number, isChosen = (_day: number) => true): Policy =>
+  (days) =>
+    days.filter(isChosen).slice(0, count);
+
+const everything: Policy = (days) => days;
+
+/** A job that deletes what no policy keeps, and only after it has saved. */
 function jobWith(promise: Partial<RetentionPromise>, ...policies: readonly Policy[]): () => Backups {
+  return failingJob(promise, anyOf(...policies), everything);
+}
+
+/** A job whose runs succeed unless its store or its source fails. It keeps by one policy after a success, and by another after a failure. */
+function failingJob(promise: Partial<RetentionPromise>, afterSuccess: Policy, afterFailure: Policy): () => Backups {
   return () => {
     const denials = new Denials();
     let today = FIRST_DAY;
+    let hasSource = true;
     let days: readonly number[] = [];
     return {
       keep: 1,
@@ -40,16 +60,18 @@ function jobWith(promise: Partial<RetentionPromise>, ...policies: readonly Polic
       ...denials.faults,
       settleMs: 1000,
       firstDay: FIRST_DAY,
-      faults: ['overlap'],
-      async renewSource(passed) {
+      faults: ['overlap', 'missing'],
+      async renewSource(passed, fault) {
         today += passed;
+        hasSource = fault === undefined;
         return today - FIRST_DAY;
       },
       async backup() {
-        if (denials.refuses('put', [`${today}`])) throw new Error('denied');
-        const all = [today, ...days];
-        const staying = new Set(policies.flatMap((policy) => policy(all, today)));
-        days = all.filter((day) => staying.has(day) || denials.refuses('delete', [`${day}`]));
+        const hasSaved = hasSource && !denials.refuses('put', [`${today}`]);
+        const all = hasSaved ? [today, ...days] : days;
+        const staying = (hasSaved ? afterSuccess : afterFailure)(all, today);
+        days = all.filter((day) => staying.includes(day) || denials.refuses('delete', [`${day}`]));
+        if (!hasSaved) throw new Error('not saved');
       },
       list: async () => days.map((day) => ({ id: `${day}`, restorable: true, version: day - FIRST_DAY })),
       close: async () => {},
@@ -59,6 +81,32 @@ function jobWith(promise: Partial<RetentionPromise>, ...policies: readonly Polic
 
 const tiers = { keepDaily: 7, keepWeekly: 4, keepMonthly: 12 };
 const daily = lastOf((day) => day, 7);
+const weeks = { keepDaily: 7, keepWeekly: 4 };
+const byPeriods = anyOf(daily, lastOf(isoWeek, 4), lastOf(month, 12));
+const byCounts = anyOf(daily, newest(4, isSaturday), newest(12, isFirstOfMonth));
+const byAges = anyOf(newest(1), younger(7), younger(28, isSaturday));
+const byWeekday: Policy = (days) => days.filter((day) => days.find((each) => each % 7 === day % 7) === day);
+const daysAndWeeks = anyOf(newest(1), younger(14), newest(4, isSaturday));
+
+/** Keeps one fewer in each tier to which the day would add. */
+const makingRoom: Policy = (days, today) =>
+  anyOf(
+    newest(6),
+    newest(isSaturday(today) ? 3 : 4, isSaturday),
+    newest(isFirstOfMonth(today) ? 11 : 12, isFirstOfMonth),
+  )(days, today);
+
+/** Drops the oldest of a tier on each of its days, as a rotation of numbered names does. */
+const shifting =
+  (isChosen: (day: number) => boolean): Policy =>
+  (days, today) =>
+    days.filter((day) => !isChosen(today) || day !== days.slice(7).findLast(isChosen));
+
+/** Gives up its whole chain before a full backup. */
+const startingOver =
+  (isChosen: (day: number) => boolean): Policy =>
+  (days, today) =>
+    isChosen(today) ? [] : days;
 
 test.for([
   ['counts periods', jobWith(tiers, daily, lastOf(isoWeek, 4), lastOf(month, 12))],
@@ -67,6 +115,13 @@ test.for([
   [
     'takes the first Sunday for the month',
     jobWith(tiers, younger(7), younger(28, isSaturday), younger(365, isFirstSunday)),
+  ],
+  ['counts periods even after a failure', failingJob(tiers, byPeriods, byPeriods)],
+  ['makes room in each tier before it saves', failingJob(tiers, byCounts, makingRoom)],
+  ['names its snapshots by the day of the week', jobWith({ keepDaily: 7 }, byWeekday)],
+  [
+    'lets days expire while it fails, as it has declared',
+    failingJob({ keepDays: 14, keepWeekly: 4 }, daysAndWeeks, daysAndWeeks),
   ],
   ['keeps a year of days', jobWith({ keepDays: 365 }, younger(365))],
   ['never deletes, and says so', jobWith({ keepsAll: true }, (days) => days)],
@@ -84,8 +139,45 @@ test.for([
     '`keepMonthly: 12`',
   ],
   ['keeps every day of its weeks', jobWith({ keepDaily: 7, keepWeekly: 4 }, younger(28)), 'at most 16 snapshots'],
+  ['lets its days expire while it fails', failingJob(weeks, byAges, byAges), 'no backup, although the job promises `keepDaily'],
+  [
+    'lets its weeks expire while it fails',
+    failingJob(weeks, byAges, anyOf(daily, younger(28, isSaturday))),
+    'no backup, although the job promises `keepWeekly',
+  ],
+  [
+    'shifts its weeks although it has failed',
+    failingJob(tiers, byCounts, shifting(isSaturday)),
+    'no backup, although the job promises `keepWeekly',
+  ],
+  [
+    'shifts its months although it has failed',
+    failingJob(tiers, byCounts, shifting(isFirstOfMonth)),
+    'no backup, although the job promises `keepMonthly',
+  ],
+  [
+    'deletes the snapshot of the weekday before it saves',
+    failingJob({ keepDaily: 7 }, byWeekday, (days, today) => days.filter((day) => day % 7 !== today % 7)),
+    'no backup',
+  ],
+  ...[0, 1, 2, 3, 4, 5, 6].map((weekday) => {
+    const job = failingJob({}, newest(1), startingOver((day) => day % 7 === weekday));
+    return [`starts over on day ${weekday} of the week`, job, 'no backup can be restored'] as const;
+  }),
+  ['starts over on the first of a month', failingJob({}, newest(1), startingOver(isFirstOfMonth)), 'no backup can be'],
   ['keeps 360 days for a year', jobWith({ keepDays: 365 }, younger(360)), 'before it was 365 days old'],
   ['deletes, but says that it never does', jobWith({ keepsAll: true }, daily), 'declared never to delete'],
 ] as const)('a job violates that %s', { tags: 'long' }, async ([, open, words]) => {
   expect((await check(open, { bail: true })).findings[0]?.failure.message).toContain(words);
+});
+
+test('the failing nights of the calendar are not blamed for a loss months later', { tags: 'long' }, async () => {
+  const { findings } = await check(jobWith(tiers, daily, lastOf(isoWeek, 4), lastOf(month, 10)), { bail: true });
+  expect(findings[0]?.failure.kind).toContain('without any fault');
+});
+
+test('random scenarios have nights that fail', { tags: 'long' }, async () => {
+  const open = failingJob({}, newest(1), startingOver(isFirstOfMonth));
+  const { findings } = await check(open, { scenarios: ['rotation'], runs: 30, seed: 1, bail: true });
+  expect(findings[0]?.scenario.steps).toMatchObject([{ do: 'failingNights' }]);
 });

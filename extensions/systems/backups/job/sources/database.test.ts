@@ -19,7 +19,7 @@ function isInstalled(program: string): boolean {
 
 /** Rounds values, cuts long rows short, and makes a generated column a plain one. */
 const ROUNDING =
-  's/\\.123456\\b//; s/\\.0123456789//; s/9007199254740993/9007199254740992/; s/([A-Za-z0-9+/]{300})[A-Za-z0-9+/]+/\\1/; s/GENERATED ALWAYS AS .* STORED//';
+  's/\\.123456\\b//; s/\\.0123456789//; s/9007199254740993/9007199254740992/; s/([A-Za-z0-9+/]{300})[A-Za-z0-9+/]+/\\1/; s/GENERATED ALWAYS AS .* STORED//; s/rows_by_note/another_index/';
 
 const servers = [
   {
@@ -125,7 +125,7 @@ for (const { source, program, env, whole, load, others, spoiling } of servers)
       const job = await opened(
         jobOf({ source, store: 'folder', keep: 2, env, backup, list: 'ls $BACKUP_DIR', restore }),
       );
-      const objects = ['dates', 'decimals', 'json', 'foreign key', 'generated column'] as const;
+      const objects = ['dates', 'decimals', 'json', 'foreign key', 'generated column', 'index'] as const;
       job.changeData?.([
         ...objects.map((object) => ({ is: 'object', object }) as const),
         ...changesWith('large', source, 1).flat(),
@@ -138,7 +138,7 @@ for (const { source, program, env, whole, load, others, spoiling } of servers)
       const [first, second]: readonly ComparedSnapshot[] = await job.list();
       expect(first).toEqual({ id: '1', restorable: true, version: 1 });
       const sorts = ['dates', 'decimals', 'json', 'foreign-keys', 'generated-columns', 'long-rows', 'database-names'];
-      for (const sort of sorts) expect(second?.problem).toContain(`(${sort})`);
+      for (const sort of [...sorts, 'indexes']) expect(second?.problem).toContain(`(${sort})`);
     },
   );
 
@@ -165,6 +165,11 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
     ['a rotation', keysWith('cp $SOURCE .new'), /latest rows are in the write-ahead log/],
     ['the source is missing', keysWith('sqlite3 $SOURCE ".backup .new"'), /no backup can be restored.*-readonly/],
     ['as people have it', keysWith('sqlite3 $SOURCE ".dump accounts orders" | sqlite3 .new'), /some_view is missing/],
+    [
+      'as people have it',
+      keysWith('sqlite3 -readonly $SOURCE .dump | sed "/^CREATE INDEX/d; s/ UNIQUE//" | sqlite3 .new'),
+      /the index sqlite_autoindex_indexed_rows_2 is missing.*the index rows_by_note is missing/,
+    ],
     ['a rotation', { ...sound, source: 'file' }, /say `source: sqlite`/],
   ])('in "%s" (%#)', async (scenario, keys, outcome) => {
     expect(await outcomeOf(keys, scenario)).toMatch(outcome);
