@@ -7,9 +7,9 @@ import type { Violation } from '../history/checker.ts';
 import type { FixedGoal, Step } from '../scenarios/check.ts';
 import { fixedScenario } from '../scenarios/fixedScenario.ts';
 import { changesWith, type DataTrait, dataTraits, fixedChanges, withoutSorts } from './data.ts';
-import { type Backups, type RequestFault, type SourceFault, sourceFaults } from './driver.ts';
+import type { Backups, RequestFault, SourceFault } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
-import { type BackupStep, type FirstFault, faultNameOf, isOffered, storeRequests } from './steps.ts';
+import { type BackupStep, faultNameOf, isOffered, storeRequests } from './steps.ts';
 import { describeStep } from './stepWords.ts';
 
 /** So many runs cross the end of a week and, by the clock of a job file, of a year. */
@@ -85,17 +85,13 @@ const traitScenarios: Readonly<Record<DataTrait, string>> = {
 /** Whether the kit sees each request of each run. */
 export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolean(backup && intercept);
 
-/** One run with each fault, so that even a slow job has soon met them all. The later scenarios decide. */
+/** One run with each fault at a request, so that even a slow job has soon met them all. The sweeps decide. */
 function firstTries(): readonly Goal[] {
-  const ofSource = ['unreadable', 'missing', 'unreachable', 'dying'] as const;
-  const faults: readonly FirstFault[] = ['outage', ...ofSource, ...sweptFaults, 'refuse-retries', 'empty'];
-  return faults.map((fault) => {
+  return [...sweptFaults, 'refuse-retries' as const].map((fault) => {
     const step = { do: 'once', fault } as const;
-    const ofFault = sourceFaults.find((each) => each === fault);
-    const situation = ofFault ? situations[ofFault] : situations.met(fault);
     return {
       properties: ofSnapshots,
-      situation,
+      situation: situations.met(fault),
       isOptional: true,
       scenarios: only(`once-${fault}`, describeStep(step), step),
     };
@@ -121,7 +117,7 @@ export function milder(
   return nights.length > 0 ? nights : [{ ...backup, times: ORDINARY_NIGHTS }];
 }
 
-/** What a job can get wrong on every night, without any fault. Plain data comes first, so that no other is blamed for that. */
+/** What a job can get wrong on every night, with data as people have it. */
 function completeness(driver: Backups): readonly Goal[] {
   const { source = 'folder', hasSample, keep, keepAtMost = keep } = driver;
   const { keepsAll, horizonDays, outageRuns } = new Retention(driver);
@@ -136,9 +132,7 @@ function completeness(driver: Backups): readonly Goal[] {
     const nights = withoutSorts(changesWith(trait, source, Math.min(outageRuns, NIGHTS)), driver.without);
     return nights.flat().length === 0 ? [] : goal(`data-${trait}`, traitScenarios[trait], { do: 'changeData', nights });
   });
-  const ordinary = only('ordinary-nights', 'a few ordinary nights', ordinaryNights(ORDINARY_NIGHTS));
   return [
-    { properties: ofSnapshots, situation: situations.ordinary, isOptional: true, scenarios: ordinary },
     goal('data-varied', 'the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
     ...ofTraits,
     ...(hasSample
@@ -148,14 +142,25 @@ function completeness(driver: Backups): readonly Goal[] {
   ];
 }
 
-function withoutFaults(driver: Backups): readonly Goal[] {
-  const { horizonDays, isTiered } = new Retention(driver);
-  const rotation = only('rotation', 'a rotation', backup);
+/** Nights in a row with plain data and without a fault, across the ends of a week, a month and a year. */
+function nightAfterNight(driver: Backups): readonly Goal[] {
   const nights = {
     properties: ['SN-1', 'SN-2'],
     isOptional: true,
     scenarios: only('nights', 'night after night', { do: 'nights', until: 3 }),
   };
+  return [
+    // An optional scenario is skipped once a property has failed, but this one may name the cause of that failure.
+    driver.firstDay === undefined
+      ? { ...nights, situation: situations.rotation, proof: [situations.nights] }
+      : { ...nights, situation: situations.nights, isOptional: false },
+    { ...nights, situation: situations.digit },
+  ];
+}
+
+function retentionGoals(driver: Backups): readonly Goal[] {
+  const { horizonDays, isTiered } = new Retention(driver);
+  const rotation = only('rotation', 'a rotation', backup);
   const calendar = only('calendar', 'weeks and months pass', { do: 'calendar' });
   const hasCalendar = isTiered && daysToExpiry(driver) > 0;
   return [
@@ -168,21 +173,20 @@ function withoutFaults(driver: Backups): readonly Goal[] {
           situation: horizonDays > 0 ? situations.expiry : situations.rotation,
           scenarios: rotation,
         },
-    // An optional scenario is skipped once a property has failed, but this one may name the cause of that failure.
-    driver.firstDay === undefined
-      ? { ...nights, situation: situations.rotation, proof: [situations.nights] }
-      : { ...nights, situation: situations.nights, isOptional: false },
-    { ...nights, situation: situations.digit },
   ];
 }
 
 function outage(driver: Backups): Goal {
   const times = driver.backup ? new Retention(driver).outageRuns : 2;
+  const nightly = { do: 'failingNights', fault: 'outage' } as const;
+  const steps = isOffered(nightly, driver)
+    ? [nightly]
+    : [{ do: 'deny', request: 'put' } as const, { ...backup, times }];
   return {
     properties: ['SN-1', 'SN-2', ...(driver.backup ? ['SN-25'] : [])],
     situation: situations.put,
     proof: [...(driver.backup ? [situations.outage] : []), ...(daysToExpiry(driver) > 0 ? [situations.expiry] : [])],
-    scenarios: only('denied-uploads', 'uploads are denied', { do: 'deny', request: 'put' }, { ...backup, times }),
+    scenarios: only('denied-uploads', 'uploads are denied', ...steps),
   };
 }
 
@@ -211,8 +215,7 @@ function deniedDeletions(driver: Backups): readonly Goal[] {
   ];
 }
 
-function surroundings(driver: Backups): readonly Goal[] {
-  const { outageRuns } = new Retention(driver);
+function badSources(driver: Backups): readonly Goal[] {
   const ofSource = (fault: SourceFault, step: BackupStep): Goal => ({
     properties: ofSnapshots,
     // The session says so if the fault has not struck.
@@ -221,18 +224,23 @@ function surroundings(driver: Backups): readonly Goal[] {
     ...(driver.unpromised?.includes(fault) && { isOptional: true }),
     scenarios: only(`source-${fault}`, sourceScenarios[fault], step),
   });
+  return [
+    ...(['missing', 'unreachable'] as const).map((fault) => ofSource(fault, { do: 'failingNights', fault })),
+    ...(['unreadable', 'dying', 'unreadable-folder', 'changing', 'linked-source'] as const).map((fault) =>
+      ofSource(fault, { do: 'breakSource', fault }),
+    ),
+    ofSource('empty', { do: 'breakSource', fault: 'empty', times: new Retention(driver).outageRuns }),
+  ];
+}
+
+function surroundings(driver: Backups): readonly Goal[] {
+  const { outageRuns } = new Retention(driver);
   const fullTemp = (id: string, name: string, bytes: number): Goal => ({
     properties: ofSnapshots,
     situation: situations.fillTemp,
     scenarios: only(id, name, { do: 'fillTemp', bytes }),
   });
   return [
-    ...(['unreadable', 'unreadable-folder', 'dying', 'changing', 'linked-source'] as const).map((fault) =>
-      ofSource(fault, { do: 'breakSource', fault }),
-    ),
-    ...(['missing', 'unreachable', 'empty'] as const).map((fault) =>
-      ofSource(fault, { do: 'breakSource', fault, times: outageRuns }),
-    ),
     fullTemp('temp-small', 'temporary files run out of room', 4096),
     fullTemp('temp-full', 'temporary files have no room', 0),
     {
@@ -295,18 +303,25 @@ function undecidableFor(driver: Backups): readonly string[] {
   return driver.keepsAll || cannotAge ? ['SN-4', 'SN-5'] : [];
 }
 
-/** The goals for a job, in the order of their importance. Long runs of nights without a fault come last. */
+/**
+ * The goals for a job, in the order of their importance. Ordinary nights come first, so that neither data nor a fault is
+ * blamed for a loss of every night. Where the kit has no dates, they serve only a counter, and come last.
+ */
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
+  const hasDates = driver.firstDay !== undefined;
   const all = [
+    ...(hasDates ? nightAfterNight(driver) : []),
+    outage(driver),
+    ...badSources(driver),
     ...completeness(driver),
     ...firstTries(),
-    outage(driver),
     ...sweeps(driver),
     ...surroundings(driver),
     ...deniedDeletions(driver),
-    ...withoutFaults(driver),
+    ...retentionGoals(driver),
+    ...(hasDates ? [] : nightAfterNight(driver)),
   ];
   return all
     .filter((goal) => !isAboutCleanUp(goal) && goal.scenarios[0]?.steps.every((step) => isOffered(step, driver)))
@@ -316,7 +331,7 @@ export function goalsOf(driver: Backups): readonly Goal[] {
 /** The fault that a fixed scenario is about. */
 export function faultOf([step]: readonly BackupStep[]): string {
   if (step === undefined) return '';
-  if (isOrdinary(step)) return 'none';
+  if (step.do === 'nights') return 'none';
   if ('request' in step) return step.request === 'put' ? 'outage' : 'denied deletions';
   return 'fault' in step ? step.fault : (faultNameOf(step) ?? '');
 }

@@ -139,7 +139,11 @@ test.for([
     '`keepMonthly: 12`',
   ],
   ['keeps every day of its weeks', jobWith({ keepDaily: 7, keepWeekly: 4 }, younger(28)), 'at most 16 snapshots'],
-  ['lets its days expire while it fails', failingJob(weeks, byAges, byAges), 'no backup, although the job promises `keepDaily'],
+  [
+    'lets its days expire while it fails',
+    failingJob(weeks, byAges, byAges),
+    'no backup, although the job promises `keepDaily',
+  ],
   [
     'lets its weeks expire while it fails',
     failingJob(weeks, byAges, anyOf(daily, younger(28, isSaturday))),
@@ -161,7 +165,11 @@ test.for([
     'no backup',
   ],
   ...[0, 1, 2, 3, 4, 5, 6].map((weekday) => {
-    const job = failingJob({}, newest(1), startingOver((day) => day % 7 === weekday));
+    const job = failingJob(
+      {},
+      newest(1),
+      startingOver((day) => day % 7 === weekday),
+    );
     return [`starts over on day ${weekday} of the week`, job, 'no backup can be restored'] as const;
   }),
   ['starts over on the first of a month', failingJob({}, newest(1), startingOver(isFirstOfMonth)), 'no backup can be'],

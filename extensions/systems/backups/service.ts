@@ -10,9 +10,8 @@ import { checks, nightsLost } from './checks/index.ts';
 import { lastDay } from './checks/lastDay.ts';
 import { lostDisk } from './checks/lostDisk.ts';
 import type { Backups } from './driver.ts';
-import { situations } from './goals.ts';
+import { ORDINARY_NIGHTS, situations } from './goals.ts';
 import { backups } from './kind.ts';
-import { Retention } from './retention.ts';
 import { type BackupStep, BEGINNING, END, isOffered, MIDDLE } from './steps.ts';
 
 type Goal = FixedGoal<Backups, BackupStep>;
@@ -41,20 +40,25 @@ function lastDayGoal({ keep, keepDays = 0 }: Pick<Backups, 'keep' | 'keepDays'>)
   return { properties: ['SN-2'], situation: situations.lastDay, scenarios };
 }
 
-/** @param times how many runs the outage of the database lasts. */
-function faultGoals(times: number): readonly Goal[] {
+/** The first runs of a copy come night after night, since its first days are the ends of a week, a month and a year. */
+function usualGoals(): readonly Goal[] {
   return [
+    goal('backup-nights', 'a backup runs night after night', situations.ordinary, {
+      do: 'backup',
+      times: ORDINARY_NIGHTS,
+      days: 1,
+    }),
     {
       ...goal('backup-lost-disk', 'a backup is taken under load, and the disk is lost', situations.changing, {
         do: 'breakSource',
         fault: 'changing',
+        days: 1,
       }),
       tableRow: 0,
     },
     goal('backup-database-down', 'the database is down during a backup', situations.unreachable, {
-      do: 'breakSource',
+      do: 'failingNights',
       fault: 'unreachable',
-      times,
     }),
     goal('backup-database-dies', 'the database dies during a backup', situations.dying, {
       do: 'breakSource',
@@ -82,10 +86,10 @@ function faultGoals(times: number): readonly Goal[] {
 }
 
 /** Every scenario that some service can get, so that a selection is understood before any container starts. */
-export const serviceScenarios = [...faultGoals(1), lastDayGoal({ keep: 1 })].flatMap(({ scenarios }) => scenarios);
+export const serviceScenarios = [...usualGoals(), lastDayGoal({ keep: 1 })].flatMap(({ scenarios }) => scenarios);
 
 function goalsOf(driver: Backups): readonly Goal[] {
-  const all = [...faultGoals(new Retention(driver).outageRuns), ...(keepsByAge(driver) ? [lastDayGoal(driver)] : [])];
+  const all = [...usualGoals(), ...(keepsByAge(driver) ? [lastDayGoal(driver)] : [])];
   return all.filter(({ scenarios }) => scenarios.every(({ steps }) => steps.every((step) => isOffered(step, driver))));
 }
 

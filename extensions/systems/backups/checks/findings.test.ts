@@ -3,7 +3,7 @@ import { straceObstacle } from '../../../host/fileSystem/index.ts';
 import { checkSystem } from '../../runner/checkSystem.ts';
 import { allowsFence, archiveJob, jobOf, outcomeOf } from '../../testing/jobFiles.ts';
 
-const ONCE = ['job once', 'at one request'];
+const QUICK = ['the source is missing', 'the source is empty', 'at one request'];
 const checked = (keys: object, scenarios: readonly string[]) =>
   checkSystem(jobOf(keys), { scenarios, shrinkExecutions: 0, jobs: 1 });
 
@@ -13,7 +13,7 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
   () => {
     test('are one for each flaw of the usual script for cron, the gravest first', async () => {
       const backup = 'tar -czf $BACKUP_DIR/$(date +%F) $SOURCE; find $BACKUP_DIR -type f -mtime +7 -delete';
-      const { findings, properties, totals } = await checked({ ...archiveJob(), keepDays: 7, backup }, ONCE);
+      const { findings, properties, totals } = await checked({ ...archiveJob(), keepDays: 7, backup }, QUICK);
       expect(findings.map(({ failure }) => failure.kind)).toEqual([
         'no backup is left, since the job goes on after an error',
         'no backup is left, since the job does not sync',
@@ -42,7 +42,7 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       expect(await outcomeOf({ ...archiveJob(), keep: 2, backup }, 'hold one')).not.toContain('overlaps: false');
     });
 
-    test.each(['ordinary nights', 'as people have it'])(
+    test.each(['night after night', 'as people have it'])(
       'do not blame the data for a loss of each night, with "%s"',
       async (name) => {
         const backup = 'tar -cf $BACKUP_DIR/$RUN -C $SOURCE . && rm -f $BACKUP_DIR/$((RUN - 1))';

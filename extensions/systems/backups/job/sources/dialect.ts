@@ -72,7 +72,11 @@ const common = {
   ],
   // SQLite makes no index for a primary key that is an integer.
   index: [
-    ...tableOf('indexed_rows', 'name varchar(9) PRIMARY KEY, code integer UNIQUE, note varchar(9)', "'first', 1, 'kept'"),
+    ...tableOf(
+      'indexed_rows',
+      'name varchar(9) PRIMARY KEY, code integer UNIQUE, note varchar(9)',
+      "'first', 1, 'kept'",
+    ),
     'CREATE INDEX rows_by_note ON indexed_rows (note)',
   ],
   'empty table': ['CREATE TABLE empty_table (id integer)'],
@@ -231,8 +235,8 @@ export const sqliteDialect: Dialect = {
   async items(query) {
     const items: Item[] = [];
     const all = await query('SELECT type, name FROM sqlite_master');
+    // The indexes of keys have names of SQLite's own, as its internal tables do.
     for (const { type, name } of all.map((row) => ({ type: String(row.type), name: String(row.name) })))
-      // The indexes of keys have names of SQLite's own, as its internal tables do.
       if (type === 'index' || !name.startsWith('sqlite_'))
         items.push({ type, name, ...(type === 'table' && { rows: await sqliteRows(query, name) }) });
     for (const { type, name } of await query(SQLITE_COLUMNS)) items.push({ type: String(type), name: `of ${name}` });
