@@ -33,7 +33,7 @@ const subtleMutants: readonly [BackupFlaw, property: string, words: string, ...B
   ['has no mutex', 'SP-3', 'a second run overlapped at request 2'],
   ['leaves its mutex', 'SN-1', 'the job fails: locked'],
   ['leaves its mutex', 'SN-1', 'the job does not end', 'waits for its mutex'],
-  ['saves a failed dump', 'SP-3', 'a file of the source cannot be read'],
+  ['saves a failed dump', 'SP-3', 'the source is missing'],
   ['deletes by prefix', 'SP-10', 'belongs to a neighbour'],
   ['moves its source', 'SP-10', 'changed its source'],
 ];
@@ -113,15 +113,16 @@ test('a flaw that needs no fault is not blamed on the fault that came before it'
   expect(findings).toMatchObject([{ failure: { message: expect.stringMatching(/^snapshot s\d+ was lost/) } }]);
 });
 
-test('each fault is met before the first night without one, and the certificate tells what happened', {
+test('ordinary nights come first, then each fault before any sweep, and the certificate tells what happened', {
   tags: 'long',
 }, async () => {
   const { summaries = [], caught } = await check(() => memoryBackups('controlled', 'keeps three'));
   const names = summaries.map(({ name = '' }) => name);
+  expect(names.slice(0, 3)).toEqual(['night after night', 'uploads are denied', 'the source is missing']);
   const before = names
     .slice(
       0,
-      names.findIndex((name) => /rotation|night|in turn/.test(name)),
+      names.findIndex((name) => /in turn/.test(name)),
     )
     .join();
   for (const fault of [

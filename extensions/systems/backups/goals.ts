@@ -305,14 +305,14 @@ function undecidableFor(driver: Backups): readonly string[] {
 
 /**
  * The goals for a job, in the order of their importance. Ordinary nights come first, so that neither data nor a fault is
- * blamed for a loss of every night. Where the kit has no dates, they serve only a counter, and come last.
+ * blamed for a loss of every night. Where the kit lets no days pass, they serve only a counter, and come last.
  */
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
-  const hasDates = driver.firstDay !== undefined;
+  const ownsClock = driver.renewSource !== undefined;
   const all = [
-    ...(hasDates ? nightAfterNight(driver) : []),
+    ...(ownsClock ? nightAfterNight(driver) : []),
     outage(driver),
     ...badSources(driver),
     ...completeness(driver),
@@ -321,7 +321,7 @@ export function goalsOf(driver: Backups): readonly Goal[] {
     ...surroundings(driver),
     ...deniedDeletions(driver),
     ...retentionGoals(driver),
-    ...(hasDates ? [] : nightAfterNight(driver)),
+    ...(ownsClock ? [] : nightAfterNight(driver)),
   ];
   return all
     .filter((goal) => !isAboutCleanUp(goal) && goal.scenarios[0]?.steps.every((step) => isOffered(step, driver)))

@@ -151,7 +151,7 @@ test.for([
   ],
   [
     'shifts its weeks although it has failed',
-    failingJob(tiers, byCounts, shifting(isSaturday)),
+    failingJob(weeks, anyOf(daily, newest(4, isSaturday)), shifting(isSaturday)),
     'no backup, although the job promises `keepWeekly',
   ],
   [
@@ -162,7 +162,7 @@ test.for([
   [
     'deletes the snapshot of the weekday before it saves',
     failingJob({ keepDaily: 7 }, byWeekday, (days, today) => days.filter((day) => day % 7 !== today % 7)),
-    'no backup',
+    'delete or overwrite old backups last',
   ],
   ...[0, 1, 2, 3, 4, 5, 6].map((weekday) => {
     const job = failingJob(
