@@ -21,8 +21,11 @@ const MOST_WEEKS = 5;
 
 /** A job may keep two periods more than it promises, and give up one to make room. The period after those decides. */
 const SPARE_PERIODS = 4;
-/** A job may spare its backups in the first run after they have all expired, and lose them in the second. */
-const RUNS_AFTER_EXPIRY = 2;
+
+/** The days that pass before each of so many nights in a row. */
+function inRow(nights: number, beforeFirst = 1): readonly number[] {
+  return Array.from({ length: nights }, (_, nth) => (nth === 0 ? beforeFirst : 1));
+}
 
 /** Chooses the days on which a job runs. */
 export class Calendar {
@@ -59,15 +62,16 @@ export class Calendar {
     while (driver.firstDay !== undefined && repository.finished < NIGHTS);
   }
 
-  /** Lets runs fail on each day of a week, and on until all snapshots could have been replaced or have expired. */
+  /**
+   * Lets runs fail on each day of a week, and on until all snapshots could have been replaced. They begin when all have
+   * expired, since the first loss ends the scenario, and should be the worst.
+   */
   async failingNights(fault: NightlyFault): Promise<void> {
     const { driver, repository } = this.store;
-    const { outageRuns, horizonDays } = repository.retention;
-    const nights = driver.firstDay === undefined ? this.#week() : this.#aroundNewMonth();
-    const further = Math.max(outageRuns - nights.length, horizonDays > 0 ? RUNS_AFTER_EXPIRY : 0);
-    await this.#fail(fault, nights);
-    for (let runs = 0; runs < further && !this.#runs.latest.hasWaitedOut; runs += 1)
-      await this.failAfter(repository.retention.outageDays(this.#runs.today), fault);
+    const { retention } = repository;
+    const pause = retention.outageDays(this.#runs.today);
+    const nights = driver.firstDay === undefined ? inRow(WEEK, pause) : this.#aroundNewMonth(pause);
+    await this.#fail(fault, inRow(Math.max(nights.length, retention.outageRuns), nights[0]));
   }
 
   /**
@@ -80,11 +84,11 @@ export class Calendar {
     const { keepWeekly = 0, keepMonthly = 0 } = driver;
     const { horizonDays, atMost } = repository.retention;
     const start = keepMonthly > 0 ? monthOf(this.#today, 1).first : this.#today + 1;
-    const inRow = Math.max(7 * Math.min(keepWeekly + 1, MOST_WEEKS), Math.min(atMost + 2, 7 * MOST_WEEKS));
-    const lastNight = Math.max(start + inRow, keepMonthly > 0 ? monthOf(start).last + 1 : 0);
+    const nightly = Math.max(7 * Math.min(keepWeekly + 1, MOST_WEEKS), Math.min(atMost + 2, 7 * MOST_WEEKS));
+    const lastNight = Math.max(start + nightly, keepMonthly > 0 ? monthOf(start).last + 1 : 0);
     await this.runAfter(start - this.#today);
     while (this.#today < lastNight) await this.runAfter(1);
-    await this.#wearDown(keepWeekly, () => this.#week());
+    await this.#wearDown(keepWeekly, () => inRow(WEEK));
     while (this.#today < start + horizonDays) await this.runAfter(Math.max(1, monthOf(this.#today).last - this.#today));
     if (keepMonthly > 0) await this.#wearDown(keepMonthly, () => this.#aroundNewMonth());
   }
@@ -111,14 +115,9 @@ export class Calendar {
     }
   }
 
-  #week(): readonly number[] {
-    return Array.from({ length: WEEK }, () => 1);
-  }
-
   /** Jobs make their monthly backup on the last day of a month, on the first, or on some day of the first week. */
-  #aroundNewMonth(): readonly number[] {
-    const toLastDay = monthOf(this.#today + 1).last - this.#today;
-    return Array.from({ length: AROUND_NEW_MONTH }, (_, nth) => (nth === 0 ? toLastDay : 1));
+  #aroundNewMonth(leastPause = 1): readonly number[] {
+    return inRow(AROUND_NEW_MONTH, monthOf(this.#today + leastPause).last - this.#today);
   }
 
   get #today(): number {

@@ -310,13 +310,17 @@ function undecidableFor(driver: Backups): readonly string[] {
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
+  const bad = badSources(driver);
+  const isOfEmptySource = ({ situation }: Goal): boolean => situation === situations.faced('empty');
   const ownsClock = driver.renewSource !== undefined;
   const all = [
     ...(ownsClock ? nightAfterNight(driver) : []),
     outage(driver),
-    ...badSources(driver),
+    ...bad.filter((goal) => !isOfEmptySource(goal)),
     ...completeness(driver),
     ...firstTries(),
+    // Hardly any script is safe from an empty source, so that finding must not stand before rarer ones.
+    ...bad.filter(isOfEmptySource),
     ...sweeps(driver),
     ...surroundings(driver),
     ...deniedDeletions(driver),

@@ -141,7 +141,7 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
     { fault: oneOf([...requestFaults, ...sourceFaults, 'outage']) },
   ],
   failingNights: [
-    'Runs the job with a fault on each day of a week, and then until all its backups could have been replaced or have expired.',
+    'Lets all backups expire, and runs the job with a fault on each day of a week, and on until they could all have been replaced.',
     { fault: oneOf(nightlyFaults) },
   ],
   calendar: [

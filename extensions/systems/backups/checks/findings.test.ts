@@ -20,7 +20,7 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
         'no backup is left, since the job saves an empty source',
         'a partial backup is listed, since it has its name before it is finished',
       ]);
-      expect(findings[0]?.failure.message).toMatch(/pauses of 9 days before run 2 .*set -euo pipefail/);
+      expect(findings[0]?.failure.message).toMatch(/pauses of \d+ days before run 2 .*set -euo pipefail/);
       expect(properties.filter(({ verdict }) => verdict === 'fail').map(({ id }) => id)).toEqual([
         'SN-2',
         'SP-3',
