@@ -8,6 +8,7 @@ import { type ComparisonResult, failsUnchecked, type RecordedBase } from '../../
 import {
   defaultComparisonFolder,
   expectComparisonFolder,
+  removeVerdict,
   writeComparison,
 } from '../../extensions/compare/reports/folder.ts';
 import { readRecordedBase, writeRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
@@ -18,7 +19,7 @@ import { counted, plain } from '../../reports/text.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withScenario } from '../cases/scenarioOption.ts';
 import { Builds, deterministicTarget, isFrontend, recordedFileOf } from '../compare/builds.ts';
-import { Session } from '../compare/session.ts';
+import { Session, StartOutOfTime } from '../compare/session.ts';
 import { comparisonText } from '../compare/text.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -147,6 +148,7 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     throw new UsageError('--upgrade needs frontend:FOLDER for both --base and --target');
   const accepted = options.accept === undefined ? [] : readAcceptedChanges(options.accept);
   expectComparisonFolder(out);
+  removeVerdict(out);
   const progress = new SearchProgress(context.stderr, { inPipe });
   const chosen =
     'open' in given ? { suites: options.suite } : { suites: given.suites, profile: profileValue(given.profile) };
@@ -160,7 +162,13 @@ async function compare(given: TargetSpec | RecordedBase, options: CompareOptions
     { ...request, fixedBugs: options.fixedBugs ? bugScenarios() : [], env: context.env, onInterrupt },
     progress,
   );
-  const found = await progress.during(() => session.run());
+  const found = await progress
+    .during(() => session.run())
+    .catch((error: unknown) => (error instanceof StartOutOfTime ? error : Promise.reject(error)));
+  if (found instanceof StartOutOfTime) {
+    context.stderr.write(`unknown: ${found.message}\n`);
+    return context.exitWith(exits.unknown);
+  }
   // An interrupt ends the builds, which the search takes for their failure.
   if (!isInterrupted) await publish(found, session.logs, options, context);
   const verdict = failsUnchecked(found, options.failUnchecked) ? 'unknown' : found.verdict;

@@ -51,6 +51,13 @@ export interface Request
   readonly onInterrupt: (result: ComparisonResult, logs: readonly string[]) => Promise<void>;
 }
 
+/** `--time` has ended before anything could be compared. */
+export class StartOutOfTime extends TargetError {
+  constructor() {
+    super('unable', 'the time ran out while the builds were starting; give the run more --time');
+  }
+}
+
 type Opened = Pick<ComparisonOptions, 'base' | 'target'>;
 
 /** One run of `compare`. It starts two frontends once for each kind of cluster that their change concerns. */
@@ -135,8 +142,10 @@ export class Session {
   }
 
   async #with<T>(hasSharedData: boolean, work: (opened: Opened) => Promise<T>): Promise<T> {
-    const { base: given, target: spec, profile, without, out, env } = this.#request;
-    const builds = new Builds(profile, { without, hasSharedData, terminal: this.#progress }, out);
+    const { base: given, target: spec, profile, without, out, env, timeMs } = this.#request;
+    const startLimitMs = timeMs && timeMs - this.#progress.elapsedMs;
+    const builds = new Builds(profile, { without, hasSharedData, startLimitMs, terminal: this.#progress }, out);
+    let hasStarted = false;
     this.#progress.show(
       `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,
     );
@@ -145,11 +154,15 @@ export class Session {
         async () => {
           const [base, target] =
             'open' in given ? await builds.openBoth(given, spec, env) : [given, await builds.open(spec, 'target')];
+          hasStarted = true;
           this.#startMs ||= this.#progress.elapsedMs;
           return work({ base, target });
         },
         () => this.#save(builds),
       );
+    } catch (error) {
+      const isLate = timeMs !== undefined && this.#progress.elapsedMs >= timeMs;
+      throw error instanceof TargetError && isLate && !hasStarted && isFrontend(spec) ? new StartOutOfTime() : error;
     } finally {
       this.logs.push(...builds.logs);
       this.#remarks.push(...(await builds.remarks()));

@@ -134,6 +134,6 @@ test.each<[string, Partial<CampaignOptions>]>([
 test('a vacuous property names the reason for which it declined most often', async () => {
   const declining = property(({ index }, say) => say.skipped?.(index === 0 ? 'it is early' : 'it is late'));
   const [result] = (await judged(stranger, declining)).properties;
-  expect(result?.reason).toBe('its preconditions never held; the most frequent reason: it is late');
+  expect(result?.reason).toBe('the preconditions never held; the most frequent reason: it is late');
   expect(result?.skipped).toMatchObject({ 'it is early': 3 });
 });

@@ -221,7 +221,7 @@ function verdictOf({ adapter, suites }: Campaign, totals: Totals, property: Prop
     return { verdict: 'unknown', ...undecided, ...(lack?.unshown.length && { unshown: lack.unshown }) };
   if (lack !== undefined) return lacking(lack);
   if (exercised > 0) return { verdict: 'pass' };
-  if (totals.bailed) return { verdict: 'vacuous', reason: 'the search was ended before it had anything to check' };
+  if (totals.bailed) return { verdict: 'vacuous', reason: 'the search was ended before there was anything to check' };
   const { runsForRestores = 0 } = sourcesOf(adapter).targetSources ?? {};
   if (property.suite === 'restore' && totals.runs < runsForRestores) {
     const needed = `a certificate needs --runs ${runsForRestores} or more, and the --time for them`;
@@ -230,7 +230,7 @@ function verdictOf({ adapter, suites }: Campaign, totals: Totals, property: Prop
   const [usual] = mostFrequentFirst(totals, property.id);
   const reason =
     usual === undefined
-      ? 'no scenario exercised it; give it more --runs or --time'
-      : `its preconditions never held; the most frequent reason: ${usual[0]}`;
+      ? 'not exercised by any scenario; give the run more --runs or --time'
+      : `the preconditions never held; the most frequent reason: ${usual[0]}`;
   return { verdict: 'vacuous', reason };
 }

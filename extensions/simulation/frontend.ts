@@ -30,7 +30,22 @@ export async function startAuditedFrontend(
       'a frontend with a real object store, or one that runs already, has no virtual clock',
     );
   const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
-  return start(from, await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' }), options, startAudit);
+  return withinLimit(options.startLimitMs, async (signal) => {
+    const launch = await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' });
+    return start(from, { ...launch, signal }, options, startAudit);
+  });
+}
+
+async function withinLimit<T>(ms: number | undefined, start: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const limit = new AbortController();
+  const timer = ms === undefined ? undefined : setTimeout(() => limit.abort(), Math.min(ms, 2 ** 31 - 1));
+  try {
+    return await start(limit.signal);
+  } catch (error) {
+    throw limit.signal.aborted ? new TargetError('unable', 'the time ran out before the frontend had started') : error;
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 async function steppedIfPossible(

@@ -101,7 +101,7 @@ const entry = open<TimelineEntry>({
 });
 
 const finding = open<CaseFinding<DescribedCase>>({
-  failure: open<Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse' | 'isProvisional'>>({
+  failure: open<Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse' | 'hasEndedEarly' | 'isProvisional'>>({
     mustRecur: optional(flag),
     isGrave: optional(flag),
     overload: optional(words),

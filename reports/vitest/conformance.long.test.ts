@@ -106,7 +106,9 @@ describe('conformance()', () => {
     expect(failed.length).toBeGreaterThan(0);
     for (const { title, failureMessages } of failed) {
       expect(title).toMatch(/^\S+ \(must\): /);
-      expect(failureMessages).toEqual(['Violation: vacuous: no scenario exercised it; give it more --runs or --time']);
+      expect(failureMessages).toEqual([
+        'Violation: vacuous: not exercised by any scenario; give the run more --runs or --time',
+      ]);
     }
     const skipped = testsOf('vacuous', 'skipped');
     expect(skipped.length).toBeGreaterThan(0);

@@ -255,7 +255,8 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
   }
 
   #options(purpose: RunOptions['purpose'], endMs: EndMs): RunOptions {
-    return { purpose, endMs, isOver: () => isOver(Math.min(endMs, this.#context.budget.endMs)) };
+    const { options, budget } = this.#context;
+    return { purpose, endMs, isHurried: options.bail, isOver: () => isOver(Math.min(endMs, budget.endMs)) };
   }
 
   #keep(finding: CaseFinding<Case, F>, phase: RunOptions['purpose']): CaseFinding<Case, F> {

@@ -33,6 +33,8 @@ export interface CaseFailure extends Failure {
   readonly precedence?: number | undefined;
   /** Its property can be broken with a worse harm, so no case is left out for its sake. */
   readonly mayHideWorse?: boolean | undefined;
+  /** It has ended its case, which could have gone on to show a graver failure of another property. */
+  readonly hasEndedEarly?: boolean | undefined;
   /** Failures with one cause are of one kind, whatever their properties. */
   readonly cause?: FailureCause | undefined;
 }
@@ -100,6 +102,8 @@ export interface RunOptions<Run = never> {
   /** Whether it must end now, by that time or because the user has interrupted it. */
   isOver(): boolean;
   readonly purpose: Purpose;
+  /** The user waits only for the first violation, so that telling it soon matters more than telling all about it. */
+  readonly isHurried?: boolean | undefined;
   /** The number of a generated case, from 1. */
   readonly run?: number;
   /** Whether the case is run for what it measures, so that it is worth finishing after a failure. */
@@ -148,6 +152,8 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   cut?(scenario: Case, failure: F): Case;
   /** The case with a milder fault or none, if there is one. A fault is blamed only if that case does not fail alike. */
   milder?(scenario: Case, failure: F): Case | undefined;
+  /** The case once more with these failures overlooked, if they have ended it before it could show a graver one. */
+  beyond?(scenario: Case, failures: readonly CaseFailure[]): Case | undefined;
   /** Gives each of them once. It is asked after every `run` and `finish`, also after one that throws. */
   takeStrayRuns?(): readonly StrayRun<Case, Run>[];
   /**

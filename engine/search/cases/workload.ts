@@ -272,17 +272,24 @@ class FixedCases<Case, Run, F extends CaseFailure> {
       runs.push(checked);
       onMeasured?.();
     };
-    if (attempt >= runs.length && !runs.at(-1)?.failures.some(stands))
-      yield [
-        {
-          cases: [withoutContext(scenario)],
-          run: 0,
-          source: name,
-          place,
-          isMeasurement: onMeasured !== undefined,
-          onChecked,
-        },
-      ];
+    if (attempt >= runs.length && !runs.at(-1)?.failures.some(stands)) {
+      const isMeasurement = onMeasured !== undefined;
+      yield [{ cases: [withoutContext(scenario)], run: 0, source: name, place, isMeasurement, onChecked }];
+      yield* this.#lookBeyond(place, scenario, runs[attempt]?.failures);
+    }
     return runs[attempt];
+  }
+
+  /** A lesser violation must not hide a graver one that its case would have shown later. These runs reach no goal. */
+  *#lookBeyond(place: CasePlace, scenario: Case, failures: readonly CaseFailure[] = []): Trials<Case> {
+    const violations = failures.filter((each) => this.#hasStatus(each, 'violation'));
+    const further = violations.length > 0 ? this.#context.target.beyond?.(scenario, violations) : undefined;
+    if (further === undefined) return;
+    let shown: readonly CaseFailure[] = [];
+    const onChecked = (checked: Checked<CaseFailure>): void => {
+      shown = checked.failures;
+    };
+    yield [{ cases: [withoutContext(further)], run: 0, source: place.name, place, onChecked }];
+    yield* this.#lookBeyond(place, further, shown);
   }
 }

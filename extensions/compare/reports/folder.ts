@@ -1,3 +1,4 @@
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Fixture } from '../../../fixtures/documents.ts';
 import { expectReplaceable, replaceFolder } from '../../../fixtures/files.ts';
@@ -27,6 +28,12 @@ function mayReplace(path: string): boolean {
 /** @throws OutputError when the folder holds anything but an earlier comparison, or cannot be written */
 export function expectComparisonFolder(folder: string): void {
   expectReplaceable(folder, mayReplace);
+}
+
+/** A run that ends before it has compared anything must not leave an earlier verdict beside its own logs. */
+export function removeVerdict(folder: string): void {
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (/^(comparison\.\w+|summary\.md|badge\.svg|junit\.xml)$/.test(name)) rmSync(join(folder, name));
 }
 
 /**

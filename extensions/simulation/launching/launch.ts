@@ -25,6 +25,8 @@ export interface Launched {
 export interface Launch {
   /** Where the supervisor's folder is made. */
   readonly temporary: string;
+  /** Gives up the start, and ends the supervisors. */
+  readonly signal?: AbortSignal;
   start(supervisorFiles: SupervisorFiles): Promise<Launched>;
 }
 

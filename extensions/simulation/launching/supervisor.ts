@@ -54,8 +54,11 @@ export class Supervisor {
       const connected = new Promise<Socket>((resolve) => server.once('connection', resolve));
       const launched = await launch.start({ folder, logFiles: logs.files });
       const line = await Promise.race([connected, launched.ended]);
-      if (typeof line !== 'string') return new Supervisor(folder, logs, line, launched, launch);
-      throw new TargetError('unable', `the process for the backends did not start: ${line || logs.lastOfBackends()}`);
+      if (typeof line === 'string')
+        throw new TargetError('unable', `the process for the backends did not start: ${line || logs.lastOfBackends()}`);
+      const supervisor = new Supervisor(folder, logs, line, launched, launch);
+      if (launch.signal?.aborted) await supervisor.close();
+      return supervisor;
     } catch (error) {
       rmSync(folder, { recursive: true, force: true });
       throw error;
@@ -70,6 +73,7 @@ export class Supervisor {
     this.logs = logs;
     this.isConfined = isConfined;
     this.#ended = ended;
+    launch.signal?.addEventListener('abort', () => this.close());
     this.#line = line.on('close', () => this.#lose(`${SUPERVISOR_ENDED} ${logs.lastOfBackends()}`));
     createInterface(line)
       .on('error', () => line.destroy())

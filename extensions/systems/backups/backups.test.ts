@@ -55,8 +55,12 @@ test.for(mutants)(
   { tags: 'long' },
   async ([flaw, property, ...traits]) => {
     const only = { bail: true, properties: [property] };
-    for (const all of [traits, [...traits, 'scheduled' as const]])
-      expect(withVerdict('fail', await check(() => memoryBackups(flaw, ...all), only))).toContain(property);
+    // A false report of success would count too, and may come before the harm that the mutant is made for.
+    const notPromised = property === 'SN-25' ? {} : { 'SN-25': 'it has mutants of its own' };
+    for (const all of [traits, [...traits, 'scheduled' as const]]) {
+      const result = await check(() => ({ ...memoryBackups(flaw, ...all), notPromised }), only);
+      expect(withVerdict('fail', result)).toContain(property);
+    }
   },
 );
 

@@ -23,6 +23,8 @@ export interface Violation {
   readonly isLate?: boolean;
   /** Answers have stayed away for good. Where a slow machine could explain that, it counts only if it recurs. */
   readonly isOutage?: boolean;
+  /** A backup job gets no further, so that the rest of its scenario could show nothing. */
+  readonly isStandstill?: boolean;
   /** For one that is suspected: nothing can change it any more, and the step only goes on to look for others. */
   readonly isConfirmed?: boolean;
   /** One of {@link harshnesses}, for harm to data. That of a loss otherwise follows from the steps before it. */

@@ -110,6 +110,8 @@ export class Run {
   isReusable = true;
   /** Whether the scenario under way fills a row of the table, and goes on for that after it has failed. */
   isMeasuring = false;
+  /** Whether the user waits only for the first violation. */
+  isHurried = false;
   readonly pace = new Pace();
   #isClosed = false;
   readonly #beganMs = performance.now();

@@ -1,6 +1,7 @@
 /** A loss counts whichever scenario shows it, and is blamed on no harsher a fault than it needs. */
 import os from 'node:os';
 import { expect, test } from 'vitest';
+import { WRITES_LOST } from '../../../reports/cases/incidents.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { check, withVerdict } from '../testing/verdicts.ts';
 
@@ -17,6 +18,74 @@ test('a scenario that is about another promise still shows a loss', async () => 
   const sound = await check(() => slowed(forgetting(() => false)), options);
   expect(sound.verdict).toBe('conforms');
   expect(withVerdict('pass', sound)).not.toContain('DU-1');
+});
+
+test.each([{ properties: ['WQ-12'] }, { suites: ['quorum'], properties: ['WQ-6'] }])(
+  'a loss counts although the user has selected only %j',
+  async (selection) => {
+    const { verdict, findings } = await check(() => slowed(forgetting(() => true)), { ...selection, bail: true });
+    expect([verdict, findings[0]?.failure.property, findings[0]?.replay]).toEqual(['violates', 'DU-1', 'reproduced']);
+  },
+);
+
+test('a lesser finding does not hide the loss that its scenario would have shown later', async () => {
+  const open = () => {
+    let crashes = 0;
+    const store = slowed(forgetting((count) => (crashes = count) === 3));
+    const read = async () => [...(await store.read()), ...(crashes > 0 ? ['ghost'] : [])];
+    return { ...store, read, readNode: read };
+  };
+  const result = await check(open, { scenarios: ['all nodes crash three times'], shrinkExecutions: 0 });
+  expect(withVerdict('fail', result).toSorted()).toEqual(['DU-1', 'WQ-6']);
+});
+
+test('what such a further run has overlooked is not blamed on the next scenario', async () => {
+  const open = () => {
+    let crashes = 0;
+    const store = slowed(forgetting((count) => (crashes = count) < 0));
+    const read = async () => [...(await store.read()), ...(crashes > 1 ? ['ghost'] : [])];
+    return { ...store, read, readNode: read };
+  };
+  const { summaries = [] } = await check(open, { scenarios: ['nodes crash'], shrinkExecutions: 0 });
+  const runs = summaries.filter(({ purpose }) => purpose === 'search');
+  const systemChanges = runs.flatMap(({ isFixed, file }, nth) => {
+    const next = runs[nth + 1];
+    return !isFixed && next?.isFixed ? next.file !== file : [];
+  });
+  expect(new Set(systemChanges)).toEqual(new Set([true]));
+});
+
+test.each([true, false])('a store that does not promise its writes may lose them (readNode: %s)', async (hasCopy) => {
+  const open = () => {
+    const { readNode, ...store } = slowed(forgetting(() => true));
+    return { ...store, ...(hasCopy && { readNode }), notPromised: { 'DU-1': 'it is a cache' } };
+  };
+  const result = await check(open, { scenarios: ['all nodes crash three times'] });
+  expect([result.verdict, result.findings]).toEqual(['conforms', []]);
+});
+
+test('with bail, a plain loss is told long before a write could be given up for late', async () => {
+  const open = () => {
+    const { readNode: _, ...store } = slowed(forgetting(() => true));
+    return { ...store, settleMs: 15_000 };
+  };
+  const options = { scenarios: ['all nodes crash three times'], bail: true, shrinkExecutions: 0 };
+  const { findings } = await check(open, options);
+  expect(findings).toMatchObject([{ failure: { kind: 'acknowledged write lost' } }]);
+  const [, waited] = /waited ([\d.]+) s/.exec(findings[0]?.failure.message ?? '') ?? [];
+  expect(Number(waited)).toBeLessThan(3);
+});
+
+test('where reads may lag, writes count as lost only once they have had their time', async () => {
+  const open = () => ({ ...slowed(forgetting(() => true)), staleReads: true, settleMs: 20_000 });
+  const outcomeAfter = async (timeLimitMs: number) => {
+    const options = { scenarios: ['all nodes crash three times'], shrinkExecutions: 0, timeLimitMs };
+    const { verdict, totals } = await check(open, options);
+    const row = totals?.incidents?.find(({ times }) => times > 0);
+    return [verdict, row?.costs.find(({ column }) => column === WRITES_LOST)?.text];
+  };
+  expect(await outcomeAfter(15_000)).toEqual(['unknown', expect.stringMatching(/^unknown: \d+ could not be read yet/)]);
+  expect(await outcomeAfter(60_000)).toEqual(['violates', expect.stringMatching(/^at least \d+/)]);
 });
 
 test.each([

@@ -140,3 +140,30 @@ test('a stored file of untried changes is not offered', () => {
     reportOf({ ...lossy, changes: { proposed: [{ what: 'sync', isTried }], remarks: [], file } }).changes?.file;
   expect([fileWith(false), fileWith(true)]).toEqual([undefined, file]);
 });
+
+test('a loss without a fault comes first, then one after a kill, then one after a power loss, then an outage', {
+  tags: 'long',
+}, async () => {
+  /** A report has one finding of each kind, so each is named after what it needs. */
+  const findingAfter = async (needs: 'nothing' | 'a kill' | 'a power loss' | 'no loss') => {
+    const open = () => {
+      let hasLostPower = false;
+      const store = forgetting(() => needs === 'a kill' || (needs === 'a power loss' && hasLostPower));
+      const write = (id: string) => new Promise((go) => setTimeout(go, 100)).then(() => store.write(id));
+      const read = async () => (await store.read()).filter((id) => needs !== 'nothing' || id !== 'w12');
+      const cutPower = async () => {
+        hasLostPower = true;
+        await store.stop('a');
+      };
+      const start = needs === 'no loss' ? async () => {} : store.start;
+      return { ...store, fixedLeader: 'a', write, read, readNode: read, cutPower, start };
+    };
+    const { result } = await recordOf(open, { scenarios: ['all nodes lose power under load'], bail: true });
+    return result.findings.slice(0, 1).map((each) => ({ ...each, failure: { ...each.failure, kind: needs } }));
+  };
+  const gravestFirst = ['nothing', 'a kill', 'a power loss', 'no loss'] as const;
+  const findings: CaseRecord['result']['findings'] = [];
+  for (const needs of gravestFirst) findings.unshift(...(await findingAfter(needs)));
+  const report = reportOf({ ...lossy, result: { ...lossy.result, findings } });
+  expect(report.findings.map(({ failure }) => failure.kind)).toEqual(gravestFirst);
+});

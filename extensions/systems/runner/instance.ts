@@ -44,6 +44,8 @@ export interface PlayOptions {
   readonly outlastsLoss?: boolean;
   /** Whether the scenario fills a row of the table, and goes on for that after it has failed. */
   readonly isMeasurement?: boolean | undefined;
+  /** Whether the user waits only for the first violation. */
+  readonly isHurried?: boolean | undefined;
   /** Takes what the scenario has shown so far, whenever that has a further violation and the scenario goes on. */
   onFailure?(soFar: Played): void;
   isOver(): boolean;
@@ -150,6 +152,7 @@ export class Instance {
     this.#attached ??= this.#attach(options);
     const { run, session } = this.#attached;
     run.isMeasuring = options.isMeasurement === true;
+    run.isHurried = options.isHurried === true;
     const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
     const tellFailures = this.#telling(run, options);
     run.pace.begin();

@@ -4,7 +4,7 @@
  */
 
 import * as fc from 'fast-check';
-import type { Checked } from '../../../engine/search/index.ts';
+import type { CaseFailure, Checked } from '../../../engine/search/index.ts';
 import type { Shrinks } from '../../../properties/fastCheck.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
@@ -140,6 +140,10 @@ export class JointTarget implements SearchedSystem {
 
   milder(scenario: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
     return this.#partFor(scenario).milder(scenario, failure);
+  }
+
+  beyond(scenario: SystemScenario, failures: readonly CaseFailure[]): SystemScenario | undefined {
+    return this.#partFor(scenario).beyond(scenario, failures);
   }
 
   async finish(): Promise<void> {

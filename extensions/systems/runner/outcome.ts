@@ -11,7 +11,7 @@ import { harshnesses, type Violation } from '../history/checker.ts';
 import type { TimelineEvent } from '../history/checking.ts';
 import type { Account } from '../history/journal.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
-import type { AnyKind, EarlierScenario, SystemScenario } from '../scenarios/kind.ts';
+import { type AnyKind, type EarlierScenario, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
 import { isLibrary, ONLY_ONE_NODE } from '../stores/driver/library.ts';
 import type { Played } from './instance.ts';
 import { errorsOfNamed } from './logs.ts';
@@ -80,6 +80,14 @@ export function checkedRun(
     // Most stores lose something at a power loss, which must not stand for a loss that needs none.
     return { harshness: taken, precedence: Number(taken === harshnesses.power) };
   };
+  // Nothing could follow an outage, and a search of crash states goes on by itself.
+  const hasEndedEarly = ({
+    step,
+    isOutage,
+    isStandstill,
+    isConfirmed,
+  }: Omit<Played['violations'][number], 'message'>) =>
+    step >= 0 && step < scenario.steps.length && !isOutage && !isStandstill && !isConfirmed;
   const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
     ...{
       ...weightOf({ message, ...violation }),
@@ -87,6 +95,7 @@ export function checkedRun(
       message: violation.steps ? message : withCauses(message, violation.lost, isLate),
       ...doubtsAbout({ ...violation, ...(isLate && { isLate }) }, run),
       mayHideWorse: violation.lost === undefined,
+      ...(hasEndedEarly(violation) && { hasEndedEarly: true }),
     },
     ...{
       events,
@@ -124,10 +133,10 @@ export function checkedRun(
 export function cutAt({ scope }: Plan, given: SystemScenario, failure: SystemFailure): SystemScenario {
   const { step, played = [], steps: narrowed } = failure;
   const { earlier, name: _, ...rest } = given;
-  if (narrowed && !earlier) return { ...rest, ...scope, steps: narrowed };
+  if (narrowed && !earlier) return { ...scope, ...rest, steps: narrowed };
   const { name, steps } = (earlier && played.at(-1)) ?? given;
   return {
-    ...{ ...rest, ...scope, ...(name !== undefined && { name }) },
+    ...{ ...scope, ...rest, ...(name !== undefined && { name }) },
     ...(earlier && played.length > 1 && { earlier: played.slice(0, -1) }),
     steps: name === undefined ? steps.slice(0, step + 1) : steps,
   };
@@ -139,6 +148,27 @@ export function milderThan(kind: AnyKind, given: SystemScenario, failure: System
   if (failure.harshness === undefined || scenario.earlier) return undefined;
   const steps = kind.milder?.(scenario.steps, failure);
   return steps && { ...scenario, steps };
+}
+
+/** A scenario without the promises whose violations have ended it, unless one of those has harmed data already. */
+export function beyond(
+  kind: AnyKind,
+  { watched }: Plan,
+  given: SystemScenario,
+  failures: readonly CaseFailure[],
+): SystemScenario | undefined {
+  const { name: _, only = watched, ...scenario } = given;
+  const aboutLoss = propertiesOf(kind).flatMap(({ id, isAboutLoss }) => (isAboutLoss ? id : []));
+  const isLesser = ({ property, harshness, hasEndedEarly }: CaseFailure): boolean =>
+    hasEndedEarly === true && harshness === undefined && !aboutLoss.includes(property);
+  // The promises of one check share their waits, which would hold the scenario up in the same way.
+  const overlooked = kind.checks
+    .map(({ properties }) => properties.map(({ id }) => id))
+    .filter((ids) => failures.some(({ property }) => ids.includes(property)))
+    .flat();
+  const left = only.filter((id) => aboutLoss.includes(id) || !overlooked.includes(id));
+  const mayShowLoss = left.some((id) => aboutLoss.includes(id) && watched.includes(id));
+  return mayShowLoss && left.length < only.length && failures.every(isLesser) ? { ...scenario, only: left } : undefined;
 }
 
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */

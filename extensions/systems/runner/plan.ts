@@ -20,7 +20,7 @@ import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from '.
 export interface Selection {
   /** Subjects, such as `quorum`. */
   readonly suites?: readonly string[] | undefined;
-  /** Ids, such as `DU-1`. */
+  /** Ids, such as `WQ-12`. A loss of data counts whatever these and the suites select. */
   readonly properties?: readonly string[] | undefined;
   /** Ids or parts of titles. Only those fixed scenarios run. Only their properties can pass, but any can fail. */
   readonly scenarios?: readonly string[] | undefined;
@@ -215,11 +215,14 @@ export function planFor(
     return exemption === undefined ? [] : { ...property, ...exemption };
   });
   const properties = chosen.filter(({ id }) => !omitted.some((each) => each.id === id));
-  const watched = listed.filter(
+  const counting = propertiesOf(kind).filter(
+    (each) => listed.includes(each) || (each.isAboutLoss && !unlisted.includes(each)),
+  );
+  const watched = counting.filter(
     (each) =>
       properties.includes(each) || (!chosen.includes(each) && !exemptionOf(each, kind, offered, allGoals, isAskedFor)),
   );
-  const scope = isAskedFor ? { only: listed.map(({ id }) => id) } : {};
+  const scope = isAskedFor ? { only: counting.map(({ id }) => id) } : {};
   const idsOf = (some: readonly AnyGoal[]) => new Set(some.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)));
   const selectedIds = idsOf(goals);
   const skipped = allGoals.filter(({ scenarios }) => !scenarios.some(({ id }) => selectedIds.has(id)));

@@ -29,7 +29,10 @@ export interface Recording {
 }
 
 /** How a scenario is run. */
-export type Playing = Pick<RunOptions<SystemRun>, 'purpose' | 'isOver' | 'run' | 'isMeasurement' | 'onFailure'>;
+export type Playing = Pick<
+  RunOptions<SystemRun>,
+  'purpose' | 'isOver' | 'run' | 'isMeasurement' | 'isHurried' | 'onFailure'
+>;
 
 /** A result without steps. */
 export function unplayed(obstacle: string, seen: Observations = noObservations()): Played {
@@ -71,6 +74,13 @@ export class RecordedSystem {
     return this.instance.isReusable && !isFull && slackFor(this.#playing?.purpose ?? purpose) === slackFor(purpose);
   }
 
+  /** Whether its last scenario has checked all of these properties. What it has overlooked would be blamed on the next. */
+  hasChecked(properties = this.recording.checked): boolean {
+    const { checked } = this.recording;
+    const { only = checked } = this.#played.at(-1) ?? {};
+    return properties.every((id) => only.includes(id) || !checked.includes(id));
+  }
+
   /** Whether it has played this very scenario, and no other. */
   hasOnlyPlayed({ steps }: SystemScenario): boolean {
     return this.#played.length > 0 && this.#played.every((each) => each.steps === steps);
@@ -93,6 +103,7 @@ export class RecordedSystem {
       isOver: playing.isOver,
       slack: slackFor(playing.purpose),
       isMeasurement: playing.isMeasurement,
+      isHurried: playing.isHurried,
       outlastsLoss: playing.purpose === 'search',
       onFailure: (soFar: Played): void => {
         files.flush(journal.file);

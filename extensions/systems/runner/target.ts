@@ -6,7 +6,7 @@
 
 import { TargetError } from '../../../adapters/adapter.ts';
 import type { Check } from '../../../adapters/check.ts';
-import type { Checked, RunSummary } from '../../../engine/search/index.ts';
+import type { CaseFailure, Checked, RunSummary } from '../../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
 import { InvalidDriver } from '../drivers/validate.ts';
@@ -21,7 +21,16 @@ import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts
 import { headerOf } from './header.ts';
 import { Instance } from './instance.ts';
 import { type Lane as LaneOf, Lanes, type Need } from './lanes.ts';
-import { ATTEMPTS, checkedRun, cutAt, milderThan, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import {
+  ATTEMPTS,
+  beyond,
+  checkedRun,
+  cutAt,
+  milderThan,
+  type SystemFailure,
+  type SystemRun,
+  scopeOf,
+} from './outcome.ts';
 import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import { expectPlayable, sizeToOpen } from './playable.ts';
 import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
@@ -61,6 +70,7 @@ const ENDED_FIRST = 'the run ended first';
 /** How a scenario is run, and on what system. */
 interface Wish extends Playing {
   readonly nodes: number | undefined;
+  readonly only: SystemScenario['only'];
   readonly needsFresh: boolean;
 }
 
@@ -73,8 +83,9 @@ interface Spare {
   isOver(): boolean;
 }
 
-function fits(system: RecordedSystem | undefined, { purpose, nodes, needsFresh }: Wish): boolean {
-  return system?.serves(purpose) === true && system.nodes === nodes && (!needsFresh || system.instance.isFresh);
+function fits(system: RecordedSystem | undefined, { purpose, nodes, only, needsFresh }: Wish): boolean {
+  if (system?.serves(purpose) !== true) return false;
+  return system.nodes === nodes && system.hasChecked(only) && (!needsFresh || system.instance.isFresh);
 }
 
 /** All that follows from the methods of the driver. It is made anew if one of them turns out never to work. */
@@ -259,7 +270,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
     const needsFresh = isRerun || this.#alwaysNeedsFresh(scenario);
-    const running = this.#playInLane(scenario, { ...options, isOver, nodes, needsFresh }).catch((error: unknown) => {
+    const wish = { ...options, isOver, nodes, only: scenario.only, needsFresh };
+    const running = this.#playInLane(scenario, wish).catch((error: unknown) => {
       if (!(error instanceof DriverError)) throw error;
       if (isOver()) return unplayed(ENDED_FIRST);
       this.#problem ??= error;
@@ -308,6 +320,10 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
 
   milder(scenario: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
     return milderThan(this.#kind, scenario, failure);
+  }
+
+  beyond(scenario: SystemScenario, failures: readonly CaseFailure[]): SystemScenario | undefined {
+    return beyond(this.#kind, this.plan, scenario, failures);
   }
 
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */

@@ -17,6 +17,8 @@ export interface SystemProperty {
   readonly id: string;
   readonly title: string;
   readonly subjects: readonly SubjectName[];
+  /** A violation of it is a loss of data, and so counts even if the user has selected other properties. */
+  readonly isAboutLoss?: boolean;
 }
 
 /** A situation that fixed scenarios must bring about. Its properties pass only if one of them has shown it, and has passed. */

@@ -53,9 +53,13 @@ const freedoms: readonly ShardFreedom[][] = [
   ['slow start', 'slow failover'],
 ];
 const changed = (change: object) => () => Object.assign(new MemoryShards(), change);
+/** Reads from a replica that lacks writes would show a loss first, which counts under any selection. */
+const judgedBy = <Store extends object>(property: string, store: Store): Store =>
+  property === 'SC-24' ? Object.assign(store, { notPromised: { 'DU-1': 'only the replicas are judged' } }) : store;
 
 test.for(mutants)('a cluster that %s breaks %s (%#)', { tags: 'long' }, async ([flaw, property, ...traits]) => {
-  const result = await check(() => new MemoryShards(flaw, ...traits), { properties: [property], bail: true });
+  const open = () => judgedBy(property, new MemoryShards(flaw, ...traits));
+  const result = await check(open, { properties: [property], bail: true });
   expect(withVerdict('fail', result)).toEqual([property]);
   expect(result.findings[0]?.scenario.steps.length).toBeLessThanOrEqual(6);
 });
@@ -65,7 +69,7 @@ test.for(losses)(
   { tags: 'long' },
   async ([flaw, nemesis, property, kind]) => {
     const flaws = [flaw];
-    const open = () => new MemoryShards(...flaws.splice(0)).withMachines();
+    const open = () => judgedBy(property, new MemoryShards(...flaws.splice(0)).withMachines());
     const result = await check(open, { nemesis, properties: [property], bail: true });
     expect(withVerdict('fail', result)).toEqual([property]);
     expect(result.findings[0]?.failure.kind).toBe(kind);
@@ -124,7 +128,7 @@ test('a client that keeps trying a dead node gets its certificate', { tags: 'lon
 
 test('one rebuild that loses data is enough', { tags: 'long' }, async () => {
   const flaws: ShardFlaw[] = ['rebuilds without data'];
-  const result = await check(() => new MemoryShards(...flaws.splice(0)), {
+  const result = await check(() => judgedBy('SC-24', new MemoryShards(...flaws.splice(0))), {
     properties: ['SC-11', 'SC-24'],
     bail: true,
   });

@@ -52,6 +52,13 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       },
     );
 
+    test('do not blame the clock for the clean-up of a job that follows it', async () => {
+      const backup = 'cd $BACKUP_DIR; rm -f *; tar -cf $(date +%F) -C $SOURCE .';
+      const message = await outcomeOf({ ...archiveJob(), keepDaily: 3, backup }, 'night after night');
+      expect(message).toContain('was lost');
+      expect(message).not.toContain('clock');
+    });
+
     test('do not take a backup that is written under an old name for one that is deleted', async () => {
       const backup = 'tar -cf $BACKUP_DIR/night$((RUN % 3)) -C $SOURCE .';
       const { findings } = await checked({ ...archiveJob(), keepAtMost: 3, backup }, ['kill the job after each']);

@@ -212,7 +212,7 @@ export class Findings implements View {
   }
 
   #advice(violation: Violation, cause: Cause | undefined): string | undefined {
-    if (this.#runs.cause === undefined && (cause === undefined || cause === 'calm')) return this.#calmAdvice(violation);
+    if (this.#runs.cause === undefined && (cause === undefined || cause === 'calm')) return this.#calmAdvice();
     const isLocked = /\block(ed)?\b/i.test(violation.message) && !this.context.header.methods.includes('unlock');
     if (isLocked && this.#runs.cause?.fault !== 'overlap' && cause !== 'machine')
       return 'if a command removes stale locks, declare it as `unlock`';
@@ -224,8 +224,8 @@ export class Findings implements View {
     return named && fits ? causes[named].at(1) : undefined;
   }
 
-  #calmAdvice({ property }: Violation): string | undefined {
-    const { keepDaily, keepWeekly, keepMonthly, source } = this.context.header.driver;
+  #calmAdvice(): string | undefined {
+    const { source } = this.context.header.driver;
     const { hasLatest, isEmpty, hasChangedInPlace } = this.#repository;
     const { success, requests } = this.#runs.latest;
     if (hasChangedInPlace) return 'a name that is used again, or a hard link to the live files, keeps no earlier state';
@@ -235,9 +235,7 @@ export class Findings implements View {
       return 'the latest rows are in the write-ahead log; save the database by `.backup` or `VACUUM INTO`';
     if (success && this.#repository.finished === 0)
       return 'not even the first backup restores; if it does on your machine, compare `list`, `restore` and `paths` with what you have there';
-    // A program that reads the real clock takes all runs for those of one day.
-    const isTiered = property === 'SN-2' && Boolean(keepDaily || keepWeekly || keepMonthly);
-    return isTiered ? 'if a program of the job asks the system for the date, declare `clock: faked`' : undefined;
+    return undefined;
   }
 }
 

@@ -13,6 +13,7 @@ import { cleanUp, progress } from './progress.ts';
 import { ownership, readability, restores, safety, success } from './safety.ts';
 
 const property = (id: string, title: string): SystemProperty => ({ id, title, subjects: ['retention'] });
+const againstLoss = (id: string, title: string): SystemProperty => ({ ...property(id, title), isAboutLoss: true });
 
 function exemption(driver: Backups, id: string): Exemption | undefined {
   if (goalsOf(driver).some(({ properties }) => properties.includes(id))) return undefined;
@@ -30,7 +31,7 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
   { properties: [], checker: () => coverage },
   {
     properties: [
-      property('SN-2', 'a snapshot can be restored until newer ones replace it'),
+      againstLoss('SN-2', 'a snapshot can be restored until newer ones replace it'),
       property('SP-3', 'every listed snapshot can be restored'),
     ],
     checker: safety,
@@ -39,12 +40,12 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
   { properties: [], checker: () => readability },
   { properties: [], checker: () => restores },
   {
-    properties: [property('SN-25', 'a run that reports success has made a snapshot that can be restored')],
+    properties: [againstLoss('SN-25', 'a run that reports success has made a snapshot that can be restored')],
     checker: () => success,
     exemption,
   },
   {
-    properties: [property('SP-10', 'the job touches nothing that is not its own')],
+    properties: [againstLoss('SP-10', 'the job touches nothing that is not its own')],
     checker: () => ownership,
     exemption,
   },

@@ -22,7 +22,7 @@ export const progress: Checker = (context) => {
   const findings = context.view(Findings);
   const fail = (how: string, isLate: boolean, ...lines: number[]): void => {
     const message = `no new snapshot is finished although the store works${how}`;
-    findings.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, lines });
+    findings.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, isStandstill: true, lines });
   };
   let failures = 0;
   return (event, line) => {

@@ -142,7 +142,12 @@ function withoutQuorum(driver: Store): readonly StoreGoal[] {
 /** Reads return what was acknowledged. */
 export const keptWrites: StoreCheck = {
   properties: [
-    { id: 'DU-1', subjects: ['quorum', 'clones'], title: 'a read returns every write acknowledged before it' },
+    {
+      id: 'DU-1',
+      subjects: ['quorum', 'clones'],
+      title: 'a read returns every write acknowledged before it',
+      isAboutLoss: true,
+    },
   ],
   checker: (driver) => durability(asReplicated(driver) !== undefined, (outages) => mayNeedOperator(driver, outages)),
   goals(driver) {

@@ -165,7 +165,9 @@ export const wholeTransactions: StoreCheck = {
 
 /** No committed update is lost. */
 export const keptUpdates: StoreCheck = {
-  properties: [{ id: 'TX-2', subjects: [], title: 'no committed update is lost, at the named isolation level' }],
+  properties: [
+    { id: 'TX-2', subjects: [], title: 'no committed update is lost, at the named isolation level', isAboutLoss: true },
+  ],
   needs: [...transactions.needs, 'isolation'],
   checker: allUpdates,
   goals: (driver) => (transactions.needs.every((name) => driver[name]) ? updateGoals(driver) : []),

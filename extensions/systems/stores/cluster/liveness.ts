@@ -223,7 +223,7 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       if (needsNewer && data.newest === newest) await client.write(ms);
       if (needsNewer && !showsNewest(data)) return false;
       if (driver.readNode === undefined && this.isGapFinal(since, spentMs)) return true;
-      if (this.#hasFilledRow(since, spentMs)) return true;
+      if (this.#hasSeenEnough(since, spentMs)) return true;
       if (!areLevel(excusesLoss)) return false;
       if (isWell()) await whenLevel?.();
       return true;
@@ -232,14 +232,17 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     return isWell();
   }
 
-  /** A scenario of the table that has lost writes has failed. It does not hold its cluster for the deadline of a slow node. */
-  #hasFilledRow(since: number, spentMs: number): boolean {
+  /**
+   * Once a read that has the newest write lacks others, the scenario has failed. If it was to fill a row of the table, or
+   * if the user waits for the first violation, it does not hold its cluster for the deadline of a slow node.
+   */
+  #hasSeenEnough(since: number, spentMs: number): boolean {
     const { run, driver, client } = this;
     const { hasLost, isUnderWay } = run.view(Rounds);
     const isRead = this.ownCopies().every(({ called }) => called > since) && showsNewest(client.data);
-    const isCertain =
-      hasLost && client.data.gap !== undefined && spentMs > durations.waits.lossIsCertainMs(driver.settleMs);
-    return run.isMeasuring && isUnderWay && isRead && isCertain;
+    const isCertain = client.data.gap !== undefined && spentMs > durations.waits.lossIsCertainMs(driver.settleMs);
+    const hasFilledRow = run.isMeasuring && isUnderWay && hasLost;
+    return (hasFilledRow || run.isHurried) && isRead && isCertain;
   }
 
   /** Nobody starts a server that has ended by itself. */

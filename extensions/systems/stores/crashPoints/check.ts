@@ -229,10 +229,15 @@ const subjects = ['quorum', 'clones'] as const;
 export const crashStates: Check<Store, never> = {
   fault: FAULT,
   properties: [
-    { id: 'DK-1', subjects, title: 'a crash at any file operation takes no acknowledged write' },
+    { id: 'DK-1', subjects, title: 'a crash at any file operation takes no acknowledged write', isAboutLoss: true },
     { id: 'DK-2', subjects, title: 'after a crash at any file operation, the store starts and serves' },
     { id: 'DK-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
-    { id: 'DK-4', subjects, title: 'after a write or sync has failed, no write is acknowledged and lost' },
+    {
+      id: 'DK-4',
+      subjects,
+      title: 'after a write or sync has failed, no write is acknowledged and lost',
+      isAboutLoss: true,
+    },
   ],
   checker: checkerFor,
   exemption(driver, id) {

@@ -14,7 +14,7 @@ import { grouped } from '../../../../model/util/lists.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
 import { type CrashState, type CrashStates, crashStates, type Operation } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
-import { killsAfterChanges, powerLossesAmong } from './followUps.ts';
+import { killsAfterChanges, killsAmidChanges, powerLossesAmong } from './followUps.ts';
 import { safeTimes } from './idSearch.ts';
 import type { ClusterState, RecordedDisk } from './instant.ts';
 
@@ -122,7 +122,7 @@ function byRisk([one]: readonly ClusterState[], [other]: readonly ClusterState[]
 }
 
 /** The distinct states, and how many forms they have. The likeliest to fail come first, then one state of each form, then the rest.
- * After these `count` states come the kills that are only followed up. */
+ * After these `count` states come further kills, which have no form of their own among those. */
 export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice) {
   const disks = recorded.map((disk) => ({ ...disk, states: crashStates(disk.model, choice.isKillOnly) }));
   const found = distinctStates(disks, choice);
@@ -135,13 +135,14 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   const mixed = inTurns(SORTS.map((sort) => spread(sorts.get(sort) ?? [], choice.offset).sort(byRisk)));
   const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
   const kills = killsAfterChanges(disks, choice);
-  const wanted = [...kills, ...ordered].filter(({ form }) => form === choice.form).slice(0, MOST_WANTED);
+  const amid = killsAmidChanges(disks, choice);
+  const wanted = [...kills, ...amid, ...ordered].filter(({ form }) => form === choice.form).slice(0, MOST_WANTED);
   const first = choice.isKillOnly ? [] : suspects(disks, found, choice);
   const destructive = killsAfterDestruction(disks, kills, choice);
   const leading = new Set([...destructive, ...first, ...wanted]);
   const states = [...new Set([...leading, ...ordered])];
   const firstRound = new Set([...leading, ...ordered.slice(0, forms.length)]).size;
-  const withKills = [...new Set([...states, ...kills])];
+  const withKills = [...new Set([...states, ...kills, ...amid])];
   const followed = new Set([...wanted, ...inTurns([kills, powerLossesAmong(disks, states.slice(0, firstRound))])]);
   return {
     states: withKills,
@@ -150,6 +151,7 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
     wanted: leading.size,
     forms: forms.length + destructive.length,
     firstRound,
+    kills: [...new Set([...destructive, ...amid, ...kills])].map((state) => withKills.indexOf(state)),
     toFollow: [...followed].flatMap((state) => (state.withoutLeader ? [] : withKills.indexOf(state))),
   };
 }

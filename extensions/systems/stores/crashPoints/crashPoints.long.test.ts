@@ -7,13 +7,17 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { durations } from '../../../host/durations.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
+import { validated } from '../../drivers/validate.ts';
 import { withNemesis } from '../../drivers/withFaults.ts';
+import { membersIn } from '../../drivers/wrappers.ts';
 import { checkSystem } from '../../runner/checkSystem.ts';
 import { Instance } from '../../runner/instance.ts';
 import type { Step } from '../../scenarios/check.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { logStore } from '../../testing/logStore.ts';
+import type { CallCrashPoints, StateChoice } from '../driver/crashPoints.ts';
 import type { Replicated } from '../driver/store.ts';
+import { replicated } from '../kind.ts';
 import { RESTARTED_FOR_CLIENT } from './memory.ts';
 import { searches as allSearches, type Search } from './observations.ts';
 import { type CrashPointsStep, FAULT, type SearchParameters } from './step.ts';
@@ -160,6 +164,30 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     expect((await search(['none', 'none'], BRIEFLY)).violations).toEqual([]);
     const { violations } = await search(['none', 'never syncs'], TO_A_FINDING);
     expect(violations[0]?.message).toMatch(/^on b, power lost .* and a stayed down\): .* gone/);
+  });
+
+  test('a server that refuses to start is explained by its own disk, whatever the others have lost', async () => {
+    const nodeIn = ({ text }: { text: string }) => /^on (\w+)/.exec(text)?.[1];
+    const blamed = { usually: new Set<unknown>(), ifRefusing: new Set<unknown>() };
+    const refusing: unknown[] = [];
+    const open = async () => {
+      const opened = await withNemesis(() => logStore('none', 'refuses a torn record'), FAULT)();
+      const driver = Object(membersIn(replicated, validated(opened).driver));
+      const ask: CallCrashPoints = driver.crashPoints;
+      // Each state that is tried is also explained as if b had refused it.
+      const crashPoints = async (name: string, choice: StateChoice, ...more: unknown[]) => {
+        if (name === 'explain') refusing.push(...more);
+        if (name === 'build') {
+          blamed.usually.add(nodeIn(await ask('explain', choice)));
+          blamed.ifRefusing.add(nodeIn(await ask('explain', choice, 'b')));
+        }
+        return Reflect.apply(ask, undefined, [name, choice, ...more]);
+      };
+      return { ...driver, crashPoints };
+    };
+    const { violations } = await play(open, [stepOf(TO_A_FINDING)]);
+    expect(violations).toMatchObject([{ message: expect.stringMatching(/^on b, .*: b does not start/) }]);
+    expect([blamed.usually.has('a'), [...blamed.ifRefusing], refusing[0]]).toEqual([true, ['b'], 'b']);
   });
 
   test('nothing is claimed of a store that keeps its data elsewhere', async () => {

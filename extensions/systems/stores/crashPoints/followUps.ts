@@ -45,6 +45,20 @@ export function killsAfterChanges(
     .map(({ untilMs, ...kill }) => ({ ...instantOf(disks, untilMs, 'nothing'), ...kill }));
 }
 
+/** Two successive kills between like calls. If several such calls write one record, one of the kills tears it. */
+export function killsAmidChanges(disks: readonly RecordedDisk[], { sinceMs }: Choice): readonly ClusterState[] {
+  const kills = disks.flatMap(({ model, role }, focus) =>
+    model.recording.operations.flatMap((operation, index, all) => {
+      const next = all[index + 1];
+      if (!isChange(operation) || !next || next.endedMs <= sinceMs || callOf(next) !== callOf(operation)) return [];
+      return { focus, untilMs: next.endedMs, form: `${role}: killed amid ${callOf(operation)}` };
+    }),
+  );
+  return [...grouped(kills, ({ form }) => form).values()]
+    .flatMap((alike) => alike.slice(0, 2))
+    .map(({ untilMs, ...kill }) => ({ ...instantOf(disks, untilMs, 'nothing'), ...kill }));
+}
+
 /** The first power loss of each sort in each file, on which the store must take writes. */
 export function powerLossesAmong(
   disks: readonly RecordedDisk[],

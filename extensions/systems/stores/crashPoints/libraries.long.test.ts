@@ -178,6 +178,19 @@ describe.skipIf(await straceObstacle())('a library', () => {
     expect(summaries.filter(({ purpose }) => purpose === 'search')).toHaveLength(1);
   });
 
+  test('that a kill leaves unreadable is told of that first, although a power loss takes its writes', async () => {
+    const inTwoSteps = {
+      write: eachLine('printf "$id" >>log && echo " $value." >>log'),
+      read: `touch log; ! grep -qv '\\.$' log && tr -d . <log`,
+    };
+    const options = { scenarios: ['crash points: writes'], runs: 0, shrinkExecutions: 0, bail: true };
+    const { findings } = await checkSystem(storeOf(inTwoSteps), options);
+    expect(findings[0]?.failure).toMatchObject({ property: 'DK-2', message: expect.stringMatching(/^killed after/) });
+    // A process that is killed loses nothing that it has written, synced or not.
+    expect(findings[0]?.failure.advice).toMatch(/half done/);
+    expect(findings[0]?.failure.advice).not.toMatch(/sync/);
+  });
+
   // Each mutant changes a call between the search and the machine.
   test.each<[string, string, (ask: CallCrashPoints) => CallCrashPoints]>([
     [

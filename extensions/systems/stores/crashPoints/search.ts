@@ -165,12 +165,18 @@ class CrashSearch {
       if (outcomes.get(nth)?.is === 'kept' && (await judge.followUp(nth, this.#recorder))) this.#followed += 1;
     };
     const beganMs = performance.now();
+    const starts = required + STARTS_PER_FOLLOW_UP * toFollow.length;
+    const reasonToLeave = () => this.#reasonToLeave(beganMs, outcomes.size, starts, forms);
+    // What a mere kill shows is graver than what takes a power loss, and a run may end at its first finding.
+    for (const nth of sample === undefined && this.options.form === undefined ? recorded.kills : []) {
+      if (outcomes.size === FIRST_STATES && reasonToLeave() !== undefined) break;
+      await tryOne(nth);
+    }
     for (let nth = 0; nth < required; nth += 1) {
       if (nth >= wanted && this.#isReplayed) return undefined;
-      const starts = required + STARTS_PER_FOLLOW_UP * toFollow.length;
-      const reason = nth === suspects + FIRST_STATES ? this.#reasonToLeave(beganMs, nth, starts, forms) : undefined;
+      const reason = nth === Math.max(wanted, suspects + FIRST_STATES) ? reasonToLeave() : undefined;
       if (reason !== undefined) return reason;
-      await tryOne(nth);
+      if (!outcomes.has(nth)) await tryOne(nth);
       if (nth < wanted && toFollow.includes(nth)) await follow(nth);
     }
     for (const nth of toFollow) if (nth >= wanted && !this.#isReplayed) await follow(nth);

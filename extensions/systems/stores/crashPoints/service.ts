@@ -58,6 +58,7 @@ const NO_STATES = {
   firstRound: 0,
   suspects: 0,
   wanted: 0,
+  kills: [],
   toFollow: [],
   withLostPage: 0,
   failures: [],

@@ -81,6 +81,8 @@ export interface Summary {
   readonly suspects: number;
   /** How many of the first states are suspects, or have the form that was asked for. */
   readonly wanted: number;
+  /** The kills after each sort of change. Most lie beyond the states that `states` counts. */
+  readonly kills: readonly number[];
   /** The states on which the store must also take writes. Some are kills beyond those that `states` counts. */
   readonly toFollow: readonly number[];
   /** Whether commands run on the folders in the place of servers, so that each read is a start. */

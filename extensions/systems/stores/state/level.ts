@@ -45,11 +45,11 @@ function isUntorn(copy: Copy, demands: Demands): boolean {
 }
 
 function isLevelIn(data: Data, set: Dataset, { members, nodes, demands, since, excusesLoss }: Question): boolean {
-  const lost = new Set(excusesLoss ? lostIn(data, set, since, members.length) : []);
+  const lost = new Set(excusesLoss || !demands.keptWrites ? lostIn(data, set, since, members.length) : []);
   if (data.newest) lost.delete(data.newest);
   const isComplete = (copy: Copy): boolean =>
     copy.called > since &&
-    (excusesLoss || copy.invented.size === 0) &&
+    (excusesLoss || !demands.noInventedItems || copy.invented.size === 0) &&
     isUntorn(copy, demands) &&
     copy.lacks(since).every((write) => lost.has(write));
   const mustAgree = demands.agreement && nodes.length === members.length;

@@ -59,6 +59,8 @@ test('failovers that vary are repeated while their spread may reach the budget',
     return assess(rounds, clock).next !== undefined;
   };
   expect(isRepeated(2100, 4400, 3000)).toBe(true);
+  // A store that draws from 1 to 9 s stays below 7 s eight times in a row in one run of ten.
+  expect(isRepeated(2100, 4400, 3000, 6400, 1500, 5200, 3900, 2700)).toBe(true);
   expect(isRepeated(4300, 4400, 4350)).toBe(false);
   expect([isRepeated(2100, 7100), isRepeated(2100, 8000)]).toEqual([true, false]);
 });

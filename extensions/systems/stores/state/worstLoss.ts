@@ -36,8 +36,10 @@ const RESTS = [1, 2, 1.5, 2.5];
 const MANY_WRITES = 16;
 /** A loss that grows with age is followed for so many rounds, to see whether it exceeds the budget. */
 const MOST_AGED = 4;
-/** Of failovers that vary, so many all fall into the quicker half once in 256 times. */
-const FAILOVERS = { toCompare: 3, atMost: 8 };
+/** If a fifth of all failovers exceed a budget, the most that are timed all keep it about once in 200 times. */
+const FAILOVERS = { toCompare: 3, toCoverLease: 8, atMost: 24 };
+/** How often the slowest failover may lie beyond the margin, if their times are drawn evenly. */
+const RISK = 1 / 256;
 /** Stores commonly draw a timeout from one length up to twice or three times that. */
 const SPREAD_OF_TIMEOUTS = 3;
 
@@ -101,12 +103,13 @@ function furtherFailover(rounds: readonly Round[]): NextRound | undefined {
   const times = rounds.map((round) => round.failoverMs).filter((ms) => ms > 0);
   const longestMs = Math.max(...times);
   // The fewer failovers were timed, the less of their true spread they show.
-  const marginMs = (FAILOVERS.atMost - times.length) * (longestMs - Math.min(...times));
+  const marginMs = (RISK ** (-1 / (times.length - 1)) - 1) * (longestMs - Math.min(...times));
   const fearedMs = times.length < FAILOVERS.toCompare ? SPREAD_OF_TIMEOUTS * longestMs : longestMs + marginMs;
   // A stall is judged by its lower bound, so one that seems just beyond the budget may not have broken it.
   const isBroken = longestMs > stalledMs + durations.table.precisionMs(stalledMs);
   if (isBroken || fearedMs <= stalledMs) return undefined;
-  return { purpose: { shows: 'interval' }, loadMs: (rounds.length * longestMs) / FAILOVERS.atMost, faultMs: 0 };
+  const loadMs = ((rounds.length * longestMs) / FAILOVERS.toCoverLease) % longestMs;
+  return { purpose: { shows: 'interval' }, loadMs, faultMs: 0 };
 }
 
 /** Such a fault either loses more than the budget allows, or finds that the store has just saved. */

@@ -1,4 +1,4 @@
-/** The verdict follows what a run has seen, whichever scenarios were selected and whenever the run was ended. */
+/** The verdict follows what a run has seen, whichever scenarios or promises were selected and whenever the run was ended. */
 import os from 'node:os';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -8,6 +8,7 @@ import { caseRecord } from '../../../../reports/cases/record.ts';
 import { caseReport } from '../../../../reports/cases/report.ts';
 import { durations } from '../../../host/durations.ts';
 import type { SystemFailure } from '../../runner/outcome.ts';
+import type { Plan, Selection } from '../../runner/plan.ts';
 import { reporting } from '../../runner/reporting.ts';
 import { SystemTarget } from '../../runner/target.ts';
 import type { SystemScenario } from '../../scenarios/kind.ts';
@@ -19,6 +20,8 @@ const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 3
 
 /** Each is an index into the names of the scenarios that the store has. */
 const selections = fc.array(fc.nat(), { minLength: 1, maxLength: 3 });
+/** The user names nothing further, or one promise or suite of the selected scenarios. */
+const narrowings = fc.record({ to: fc.constantFrom('nothing', 'property', 'property', 'suite'), pick: fc.nat() });
 /** `signal at a loss` comes so long after a read has first lacked a write. */
 const endings = fc.oneof(
   fc.record({ by: fc.constantFrom('itself', 'bail'), ms: fc.constant(0) }),
@@ -95,19 +98,32 @@ interface Trial {
   readonly store: StoreDescription;
   readonly forgets: boolean;
   readonly picks: readonly number[];
+  readonly narrowing: { readonly to: string; readonly pick: number };
   readonly ending: { readonly by: string; readonly ms: number };
   readonly machine: string;
 }
 
-async function namesOfScenarios(store: StoreDescription): Promise<readonly string[]> {
-  const target = await SystemTarget.open(() => openStore(store));
+async function planOf(store: StoreDescription, selection: Selection): Promise<Plan> {
+  const target = await SystemTarget.open(() => openStore(store), selection);
   await target.close();
-  return target.goals.flatMap(({ cases, obstacle }) => (obstacle ? [] : cases.map(({ name }) => name)));
+  return target.plan;
+}
+
+async function selectionOf({ store, picks, narrowing: { to, pick } }: Trial): Promise<Selection> {
+  const { goals } = await planOf(store, {});
+  const names = goals.flatMap(({ cases, obstacle }) => (obstacle ? [] : cases.map(({ name }) => name)));
+  const scenarios = picks.map((each) => names[each % names.length] ?? '');
+  if (to === 'nothing') return { scenarios };
+  const { properties } = await planOf(store, { scenarios });
+  const chosen = properties[pick % properties.length];
+  if (chosen === undefined) return { scenarios };
+  return to === 'suite' ? { scenarios, suites: chosen.subjects.slice(-1) } : { scenarios, properties: [chosen.id] };
 }
 
 /** Runs as `certify` does, which after a signal reports the result that it was last told. */
-async function reported({ store, forgets, picks, ending, machine }: Trial) {
-  const names = await namesOfScenarios(store);
+async function reported(trial: Trial) {
+  const { store, forgets, ending, machine } = trial;
+  const selection = await selectionOf(trial);
   const truth = { hasBroken: false, lossSeenMs: Number.POSITIVE_INFINITY };
   const interrupt = new AbortController();
   const interruptAfter = (ms: number) => setTimeout(() => interrupt.abort(), ms);
@@ -127,7 +143,7 @@ async function reported({ store, forgets, picks, ending, machine }: Trial) {
     return witnessed(isStarved ? starved(driver) : driver, onLoss);
   };
   if (machine === 'overloaded') os.loadavg = () => [14 * os.cpus().length];
-  const target = await SystemTarget.open(open, { scenarios: picks.map((pick) => names[pick % names.length] ?? '') });
+  const target = await SystemTarget.open(open, selection);
   if (ending.by === 'signal') interruptAfter(ending.ms);
   let endMs = ending.by === 'time' ? performance.now() + ending.ms : Number.POSITIVE_INFINITY;
   const recorded = (result: CaseResult<SystemScenario, SystemFailure>) =>
@@ -159,6 +175,7 @@ test('a loss that was seen is a violation, and a sound store is never accused', 
     store: stores,
     forgets: fc.boolean(),
     picks: selections,
+    narrowing: narrowings,
     ending: endings,
     machine: machines,
   });

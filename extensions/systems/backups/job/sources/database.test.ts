@@ -170,6 +170,11 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
       keysWith('sqlite3 -readonly $SOURCE .dump | sed "/^CREATE INDEX/d; s/ UNIQUE//" | sqlite3 .new'),
       /the index sqlite_autoindex_indexed_rows_2 is missing.*the index rows_by_note is missing/,
     ],
+    [
+      'as people have it',
+      keysWith('sqlite3 $SOURCE .dump | grep -v quoted | sqlite3 .new'),
+      /the table other_text lacks 1 of 4 rows, such as "it's .* and;\\n-- on/,
+    ],
     ['a rotation', { ...sound, source: 'file' }, /say `source: sqlite`/],
   ])('in "%s" (%#)', async (scenario, keys, outcome) => {
     expect(await outcomeOf(keys, scenario)).toMatch(outcome);

@@ -104,16 +104,13 @@ describe.runIf(await allowsFence())('a job that saves files', { tags: 'long' }, 
   test('must not bring a file back from its last full backup', async () => {
     const backup = `cd $BACKUP_DIR; full=$(((RUN - 1) / 3 * 3 + 1)); tar -cf $RUN -C $SOURCE . && echo $full >.$RUN`;
     const restore = 'cd $BACKUP_DIR; cat $(cat .$SNAPSHOT) $SNAPSHOT | tar -ixm -C $DESTINATION';
-    // The job also removes no backup, which would end the scenario early.
+    // The job also removes no backup, which shows first.
     const job = jobOf({ ...archiveJob(), keepAtMost: 3, backup, restore });
-    const { findings } = await checkSystem(job, {
-      scenarios: [DATA],
-      properties: ['SN-2', 'SP-3', 'SN-25'],
-      runs: 0,
-      shrinkExecutions: 0,
-      jobs: 1,
-    });
-    expect(findings.map(({ failure }) => failure.message).join()).toContain('"draft3.txt" is back');
+    const { findings } = await checkSystem(job, { scenarios: [DATA], runs: 0, shrinkExecutions: 0, jobs: 1 });
+    expect(findings.map(({ failure }) => failure.message)).toEqual([
+      expect.stringContaining('"draft3.txt" is back'),
+      expect.stringContaining('should keep at most 3'),
+    ]);
   });
 
   test('conforms without the links that it does not promise, and the table says so', async () => {

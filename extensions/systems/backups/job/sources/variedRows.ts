@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { surplus } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
+import { clip } from '../../../../../reports/text.ts';
 import type { Change, DatabaseObject, DataSort } from '../../data.ts';
 import type { Dialect, Item, Query } from './dialect.ts';
 import type { Difference } from './differences.ts';
@@ -35,6 +36,7 @@ const sortsOfTypes = new Map<string, DataSort>([
 const TEXTS = 'other_text';
 /** The characters in each row of the long table. */
 const LONG_TABLE_ROW = 90;
+const LONGEST_EXAMPLE = 60;
 
 const hexOf = (value: string): string => Buffer.from(value).toString('hex');
 const noiseOf = (characters: number, seed: number): string =>
@@ -43,14 +45,22 @@ const noiseOf = (characters: number, seed: number): string =>
     .digest('base64');
 const titleOf = ({ type, name }: Item): string => `the ${type} ${name}`;
 
+/** An item as the source has had it. */
+interface Remembered extends Item {
+  /** The texts that the kit has put into its rows, in their order. A user's sample is never quoted. */
+  readonly texts?: readonly string[];
+}
+
 /** One for each database. */
 export class VariedRows {
   /** Whether the next version has the user's sample. */
   hasSample = false;
   /** The literals of the values in each table. */
   readonly #values = new Map<string, string[]>();
+  /** What the literals of the tables with texts stand for. */
+  readonly #texts = new Map<string, string[]>();
   readonly #objects = new Set<DatabaseObject>();
-  readonly #versions = new Map<number, readonly Item[]>();
+  readonly #versions = new Map<number, readonly Remembered[]>();
 
   /** @param plain the tables that are compared elsewhere. */
   constructor(
@@ -66,8 +76,10 @@ export class VariedRows {
     for (const change of changes) {
       if (change.is === 'text') {
         // PostgreSQL has no text with a zero byte.
-        const literal = dialect.text(hexOf(change.value.replaceAll('\0', '')));
-        insert(/[\u{10000}-\u{10ffff}]/u.test(change.value) ? 'four_byte_text' : TEXTS, literal);
+        const text = change.value.replaceAll('\0', '');
+        const table = /[\u{10000}-\u{10ffff}]/u.test(text) ? 'four_byte_text' : TEXTS;
+        insert(table, dialect.text(hexOf(text)));
+        this.#texts.set(table, [...(this.#texts.get(table) ?? []), text]);
       } else if (change.is === 'binary') insert('binary_data', dialect.bytes(change.hex));
       else if (change.is === 'null') insert('null_values', 'NULL', "''", "'NULL'");
       else if (change.is === 'longRow') insert('long_rows', `'${noiseOf(change.bytes, 0)}'`);
@@ -76,7 +88,7 @@ export class VariedRows {
           'long_table',
           Array.from({ length: change.rows }, (_, nth) => `'${noiseOf(LONG_TABLE_ROW, nth)}'`),
         );
-      else if (change.is === 'deleteRow') this.#values.get(TEXTS)?.shift();
+      else if (change.is === 'deleteRow') for (const rows of [this.#values, this.#texts]) rows.get(TEXTS)?.shift();
       else if (change.is === 'object') this.#objects.add(change.object);
       else this.hasSample ||= change.is === 'sample';
     }
@@ -100,7 +112,9 @@ export class VariedRows {
   /** Notes what the database holds as a version, and gives the number of things beside the plain tables. */
   async remember(version: number, query: Query): Promise<number> {
     const items = this.isVaried ? await this.#items(query) : [];
-    this.#versions.set(version, items);
+    // A table that was just filled by one statement gives its rows in that order.
+    const remembered = items.map((item) => ({ ...item, texts: [...(this.#texts.get(item.name) ?? [])] }));
+    this.#versions.set(version, remembered);
     return items.length;
   }
 
@@ -124,12 +138,12 @@ export class VariedRows {
 }
 
 /** What a database lacks of the items that it should have. */
-export function differencesFrom(wanted: readonly Item[], items: readonly Item[]): readonly Difference[] {
+export function differencesFrom(wanted: readonly Remembered[], items: readonly Item[]): readonly Difference[] {
   const found = new Map(items.map((item) => [titleOf(item), item]));
   return wanted.flatMap((item) => differenceOf(item, found.get(titleOf(item))) ?? []);
 }
 
-function differenceOf(wanted: Item, found: Item | undefined): Difference | undefined {
+function differenceOf(wanted: Remembered, found: Item | undefined): Difference | undefined {
   const { type, name, rows = [] } = wanted;
   const isEmpty = type === 'table' && rows.length === 0;
   const sorts = [
@@ -143,10 +157,13 @@ function differenceOf(wanted: Item, found: Item | undefined): Difference | undef
     sorts: [...new Set(sorts.flatMap((sort) => sort ?? []))],
   });
   if (found === undefined) return told('is missing');
-  const lacking = surplus(rows, found.rows ?? []).length;
+  const lackingRows = surplus(rows, found.rows ?? []);
+  const lacking = lackingRows.length;
   const added = (found.rows?.length ?? 0) - (rows.length - lacking);
   if (lacking + added === 0) return undefined;
   if (type === 'sequence') return told('has another value');
   if (lacking === 0) return { ...told(`has ${counted(added, 'row')} that the source lacked`), sorts: ['deletions'] };
-  return told(`${added > 0 ? 'has other values in' : 'lacks'} ${lacking} of ${counted(rows.length, 'row')}`);
+  const text = wanted.texts?.[rows.findIndex((row) => row === lackingRows[0])];
+  const example = text === undefined ? '' : `, such as ${JSON.stringify(clip(text, LONGEST_EXAMPLE))}`;
+  return told(`${added > 0 ? 'has other values in' : 'lacks'} ${lacking} of ${counted(rows.length, 'row')}${example}`);
 }

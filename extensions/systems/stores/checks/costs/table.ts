@@ -4,6 +4,7 @@
  * writes stalled, and how the cluster came back to normal.
  */
 
+import { figure } from '../../../../../reports/cases/figures.ts';
 import type { CheckContext, Follower, RowName } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
 import { MACHINE_LOSS } from '../../driver/budget.ts';
@@ -58,6 +59,8 @@ class Table {
   #occurrences: Occurrence[] = [];
   #scenario: string | undefined;
   #isLoaded = false;
+  /** Whether a fault has come since the data was last given all its time to be read. */
+  #isUnchecked = false;
   /** Whether the load has run during a fault since the last occurrence. */
   #hadLoad = false;
   /** The stalls since the last occurrence that are worth a look. */
@@ -105,6 +108,7 @@ class Table {
     const { counted } = this.#survivors;
     if (counted?.line === line) this.context.suspect(...beyondBudgetOfLeader(this.driver, counted));
     this.#noteHopelessness();
+    this.#isUnchecked ||= event.type === 'fault';
     if (event.type === 'scenario') this.#begin(event.name);
     else if (event.type === 'step' && !this.#rounds.isUnderWay) this.#fixBounds();
     else if (event.type === 'waited') this.#waited(event, now);
@@ -144,8 +148,10 @@ class Table {
       this.#lost.takeAllowed();
       if (this.#rounds.isUnderWay && this.#rounds.isBounded) this.context.saw(situations.lossIsBounded);
     } else if (wait.for === 'service' && !this.#data.hasWrittenSince(wait.since)) {
+      this.#isUnchecked = false;
       this.#close('no service', this.#lost.since(wait.since), now);
     } else if (wait.for === 'contents') {
+      this.#isUnchecked = false;
       const losses = this.#lost.since(wait.since);
       const goesOn = !wait.isLate && losses?.every(isWithinBudget) && this.#episodes.isAmidProcedure;
       if (!goesOn) this.#close(wait.isLate ? 'late' : 'level', losses, now);
@@ -254,9 +260,12 @@ class Table {
     const reason = ending === 'cut short' ? 'the scenario ended first' : 'nothing can be read';
     // A leader whose machine is lost returns in the scenario, but would not in production.
     const gone = fault === MACHINE_LOSS ? losses : losses && this.#lost.withoutReturned(losses);
-    const lost = gone
-      ? lossCell(gone, bound ?? this.#rounds.bound, ...lines)
-      : cell(`unknown: ${reason}`, harms.unknownLoss, ...lines);
+    const known = gone && lossCell(gone, bound ?? this.#rounds.bound, ...lines);
+    // The verdict does not call writes lost that a read which may lag has not had its time for, and so no cell may.
+    const mayLag = this.driver.staleReads === true && this.#isUnchecked && fault !== MACHINE_LOSS;
+    const awaited = mayLag && !known?.isWithinBudget ? (known?.writes?.atLeast ?? 0) : 0;
+    const doubt = awaited > 0 ? `${figure(awaited)} could not be read yet, and reads may lag` : reason;
+    const lost = known && awaited === 0 ? known : cell(`unknown: ${doubt}`, harms.unknownLoss, ...lines);
     this.context.incident(row, costsOf({ lost, stalled, back }), { fault });
   }
 }

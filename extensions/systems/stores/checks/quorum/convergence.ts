@@ -67,7 +67,9 @@ class Convergence {
     const thrown = data.thrownBy(dataset.workload.readMethod(node), node);
     if (copy.called <= wait.since)
       return [{ ...late, message: `all nodes were started, but ${node} does not answer ${waited}${thrown}` }];
-    const lost = new Set(this.context.isChecked('DU-1') ? lostIn(data, dataset, wait.since, this.nodes.length) : []);
+    // No node can catch up on what the whole store has lost.
+    const isLossDecided = this.context.isChecked('DU-1') || this.driver.notPromised?.['DU-1'] !== undefined;
+    const lost = new Set(isLossDecided ? lostIn(data, dataset, wait.since, this.nodes.length) : []);
     const lacking = copy.lacks(wait.since).filter((write) => !lost.has(write));
     if (lacking.length === 0) return dataset === data.ids ? this.#withOtherBytes(copy, wait, property) : [];
     const [lack, lines] = [`${node} lacks ${someOf(lacking.map(nameOf))}`, [...linesOf(lacking), copy.answered]];
