@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { sampled } from '../../adapters/testing/effort.ts';
 import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
@@ -46,4 +46,18 @@ test('a lost write shrinks to two writes at once and a query', async () => {
     ['load', { overlap: 0 }],
     ['query', undefined],
   ]);
+});
+
+test('a write during a clone shrinks to at most eight steps, however slow the machine is', async () => {
+  const build = { race: 'gives a clone the version of a write that came after its copy' } as const;
+  let nowMs = 0;
+  const slow = vi.spyOn(performance, 'now').mockImplementation(() => {
+    nowMs += 1_000;
+    return nowMs;
+  });
+  onTestFinished(() => slow.mockRestore());
+  const { counterexamples } = await campaign('clones', build, { bail: true, shrinkExecutions: undefined });
+  const [shrunk, ...others] = counterexamples.filter(({ shrinkExecutions }) => shrinkExecutions > 0);
+  expect(others).toEqual([]);
+  expect(shrunk?.evidence.form === 'scenario' && shrunk.evidence.scenario.commands.length).toBeLessThanOrEqual(8);
 });

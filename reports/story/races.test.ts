@@ -3,13 +3,14 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
 import type { Build } from '../../adapters/testing/racy/build.ts';
-import { executeScenario } from '../../engine/index.ts';
-import { testScenario } from '../../engine/testing/index.ts';
+import { executeScenario, runCampaign } from '../../engine/index.ts';
+import { testCampaign, testScenario } from '../../engine/testing/index.ts';
 import { crash, createTable, load, query } from '../../model/commands/script.ts';
 import { timed } from '../../model/commands/timing.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
+import { findingsOf, newCauses } from '../findings.ts';
 import { raceLines, racesIn, untriedRaceLines } from './races.ts';
 
 const profile = profiles['documented-3.4'];
@@ -71,4 +72,12 @@ test('only the systems of users are told how to try races', () => {
   expect(untriedRaceLines({})).toEqual([]);
   expect(untriedRaceLines({ races: { scenarios: 0, overlapped: 0 } })).toEqual([expect.stringContaining('fakeTimers')]);
   expect(untriedRaceLines({ races: { scenarios: 8, overlapped: 1 } })).toEqual([]);
+});
+
+test('after a bail, one lost write is one finding, whichever promises it breaks', { tags: 'long' }, async () => {
+  const adapter = withUserCode(asyncStore('quorum', { race: 'writes back the rows that it read before the wait' }));
+  const campaign = { adapter, suites: ['quorum'], runs: 5, length: 1, bail: true, shrinkExecutions: 40 } as const;
+  const result = await runCampaign(testCampaign(campaign));
+  const findings = findingsOf(result, { out: 'report', named: undefined, complete: true, date: new Date(0) });
+  expect(newCauses(findings).map(({ length }) => length > 1)).toEqual([true]);
 });

@@ -1,4 +1,5 @@
 /** The tables with repairs, slots and a balancer. Each clone is an asynchronous function of its own. */
+import { TIMEOUT_MS, taskRow } from '../../../examples/subjects/scheduler.ts';
 import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
 import type { PlainObservation, PlainTask } from '../../module/plainRows.ts';
 import { type Build, network, sleep } from './build.ts';
@@ -13,7 +14,6 @@ interface Clone {
 
 const SLOTS_PER_PATH = 2;
 const ROUND_MS = 5000;
-const TIMEOUT_MS = 180_000;
 const HISTORY_LENGTH = 200;
 const THRESHOLD = 0.1;
 
@@ -105,7 +105,8 @@ export class Scheduler extends Tables {
   }
 
   #start(tablet: Tablet, status: PlainTask['Status'], source: Replica, destination: Backend): void {
-    const clone = { tablet, source, destination, row: taskRow(tablet, status, source.backend.id, destination.id) };
+    const row = taskRow(tablet, status, { from: source.backend.id, to: destination.id, nowMs: performance.now() });
+    const clone = { tablet, source, destination, row };
     this.#clones.set(tablet, clone);
     this.#take(clone, 1);
     void this.#copy(clone);
@@ -160,7 +161,8 @@ export class Scheduler extends Tables {
 
   #remove(tablet: Tablet, replica: Replica): void {
     tablet.replicas = tablet.replicas.filter((each) => each !== replica);
-    this.#note({ ...taskRow(tablet, 'REDUNDANT', '-1', '-1'), State: 'FINISHED' });
+    const row = taskRow(tablet, 'REDUNDANT', { from: '-1', to: '-1', nowMs: performance.now() });
+    this.#note({ ...row, State: 'FINISHED' });
   }
 
   #note(row: PlainTask): void {
@@ -207,30 +209,4 @@ export class Scheduler extends Tables {
 
 function replicaOn({ replicas }: Tablet, backend: Backend): Replica | undefined {
   return replicas.find((replica) => replica.backend === backend);
-}
-
-function taskRow(tablet: Tablet, Status: PlainTask['Status'], from: string, to: string): PlainTask {
-  const isMove = Status === 'HEALTHY';
-  const priority = isMove ? 'LOW' : 'NORMAL';
-  const nowMs = performance.now();
-  return {
-    TabletId: tablet.id,
-    Type: isMove ? 'BALANCE' : 'REPAIR',
-    Status,
-    State: 'RUNNING',
-    VisibleVer: tablet.version,
-    ErrMsg: '',
-    SrcBe: from,
-    SrcPath: from,
-    DestBe: to,
-    DestPath: to,
-    Medium: 'HDD',
-    OrigPrio: priority,
-    DynmPrio: priority,
-    Create: nowMs,
-    LstSched: nowMs,
-    LstVisit: nowMs,
-    Finished: null,
-    Timeout: TIMEOUT_MS / 1000,
-  };
 }

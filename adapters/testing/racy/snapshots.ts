@@ -1,4 +1,5 @@
 /** A rotation of snapshots, as ordinary asynchronous code. */
+import { folderOf, jobRow, snapshotRow } from '../../../examples/subjects/retention.ts';
 import type { Command, Outcome, Topology } from '../../../model/scenario.ts';
 import type { VolumeSpec } from '../../../model/snapshot/commands.ts';
 import type { WireSharedDataObservation } from '../../stdio/wireTypes.ts';
@@ -23,7 +24,6 @@ interface Period {
 export const INTERVAL_SECONDS = 120;
 const RETRY_MS = 5000;
 const JOBS_SHOWN = 100;
-const SERVICE_ID = 'cluster';
 
 export class Rotation {
   readonly #build: Build;
@@ -145,42 +145,4 @@ export class Rotation {
       job.state = 'DELETED';
     }
   }
-}
-
-function jobRow({ id, name, state, createdMs, finishedMs }: Job) {
-  return {
-    JOB_ID: String(id),
-    SNAPSHOT_NAME: name,
-    STATE: state,
-    CREATED_TIME: createdMs,
-    FINISHED_TIME: finishedMs,
-    DETAIL_INFO: '',
-    ERROR_MESSAGE: state === 'ERROR' ? 'the snapshot was not stored' : '',
-  };
-}
-
-function snapshotRow({ id, name, volume, createdMs }: Job) {
-  return {
-    SNAPSHOT_NAME: name,
-    SNAPSHOT_TYPE: 'AUTOMATED',
-    CREATED_TIME: createdMs,
-    PROPERTIES: '',
-    FE_JOURNAL_ID: id,
-    STARMGR_JOURNAL_ID: id,
-    STORAGE_VOLUME: volume.name,
-    STORAGE_PATH: `${volume.location.replace(/\/+$/, '')}/${SERVICE_ID}/meta/image/${name}`,
-  };
-}
-
-function folderOf({ id, name, volume }: Job) {
-  const files = [{ path: 'image', bytes: 1, etag: name }];
-  return {
-    volume: volume.name,
-    serviceId: SERVICE_ID,
-    name,
-    files,
-    feJournalId: id,
-    starmgrJournalId: id,
-    isIntact: true,
-  };
 }
