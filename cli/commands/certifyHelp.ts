@@ -13,10 +13,12 @@ const groups: Readonly<Record<string, string>> = {
 
 /** Loading the faults themselves would slow down every command, so a test compares this list with theirs. */
 export const faultsInHelp = {
+  'second-process': 'a library is opened by two processes at once',
   partition: 'packets between nodes are dropped',
   power: 'nodes lose what they have not synced',
   'disk-full': 'the disks of nodes have no room left',
   corruption: 'a data file gets a flipped bit, or is truncated',
+  'empty-disk': 'a node, also the leader, comes back empty at once',
   'rolling-restart': 'the nodes are shut down and started in turn',
   'crash-points': 'a crash at each file operation, and failed writes and syncs',
 };

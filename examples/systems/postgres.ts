@@ -44,12 +44,16 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
     await retry(async () => assert.equal((await client.query('a', streaming, [node])).length, 1));
   }
 
-  writeFileSync(join(processes.folder('a'), 'password'), password);
-  const init = ['-D', 'data', '-U', 'postgres', '-A', 'md5', '--pwfile=password', '--wal-segsize=1', '--no-locale'];
-  await processes.run('initdb', init, { ...options, node: 'a' });
-  await start('a');
-  for (const node of ['b', 'c'])
-    await retry(() => client.query('a', 'SELECT pg_create_physical_replication_slot($1, true)', [node]));
+  async function createPrimary() {
+    writeFileSync(join(processes.folder('a'), 'password'), password);
+    const init = ['-D', 'data', '-U', 'postgres', '-A', 'md5', '--pwfile=password', '--wal-segsize=1', '--no-locale'];
+    await processes.run('initdb', init, { ...options, node: 'a' });
+    await start('a');
+    for (const node of ['b', 'c'])
+      await retry(() => client.query('a', 'SELECT pg_create_physical_replication_slot($1, true)', [node]));
+  }
+
+  await createPrimary();
   await Promise.all(['b', 'c'].map(clone));
   return {
     ...(await client.prepare()),
@@ -61,7 +65,7 @@ export default async function open(_size?: number, ...moreSettings: string[]): P
     start,
     stop: processes.stop,
     freeze: processes.freeze,
-    replace: (node) => processes.wipe(node).then(() => clone(node)),
+    replace: (node) => processes.wipe(node).then(() => (node === 'a' ? createPrimary() : clone(node))),
     close: processes.close,
   };
 }

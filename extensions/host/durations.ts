@@ -108,6 +108,12 @@ export const durations = {
     usualSettleMs: 15_000,
     /** A read ends the writer cleanly, which could hide a flaw from the next kill. So it lets a busy writer go on for this long. */
     busyWriterMs: 1000,
+    /** How long one of two processes gets to do its part beside the other, given how long a start takes. */
+    besideMs: (startMs: number) => 3 * startMs + 200,
+    /** How long one of them gets to close while the other goes on. */
+    closingMs: (startMs: number) => 3 * startMs + 1000,
+    /** The longest meeting of two processes. Each of its waits may take a few times as long as the slowest start. */
+    encounterMs: (settleMs: number) => 20 * settleMs,
     /** How often a read looks whether the writer has a pause. */
     pollMs: 10,
   },

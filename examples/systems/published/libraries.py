@@ -42,11 +42,11 @@ def gzip(*options):
     import gzip as library
 
     def put(key, value):
-        with open('new', 'wb') as file:
+        with open(b'new-' + key, 'wb') as file:
             file.write(value)
             file.flush()
             os.fsync(file.fileno())
-        os.rename('new', key)
+        os.rename(b'new-' + key, key)
         subprocess.run(['gzip', *options, key], check=True)
         folder = os.open('.', os.O_RDONLY)
         os.fsync(folder)

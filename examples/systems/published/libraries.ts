@@ -27,7 +27,14 @@ export const lmdbWriteMap = () => library('lmdb', 'writemap');
 export const gzip = () => library('gzip');
 export const gzipSynchronous = () => library('gzip', '--synchronous');
 
+const notPromised = { 'second-process': 'each writer replaces the whole file, and takes no lock' };
+
 /** write-file-atomic does not sync the folder after its rename. Needs: npm install --save-dev write-file-atomic */
 export const writeFileAtomic = () =>
-  commandStore(file, { write: 'node writeFileAtomic.cjs', read: 'cat "$DATA/ids" || :', valueBytes: 16 })();
-export const atomicwrites = () => library('atomicwrites');
+  commandStore(file, {
+    write: 'node writeFileAtomic.cjs',
+    read: 'cat "$DATA/ids" || :',
+    valueBytes: 16,
+    notPromised,
+  })();
+export const atomicwrites = () => commandStore(file, { env: { LIBRARY: 'atomicwrites' }, notPromised })();

@@ -42,6 +42,12 @@ export interface ServerOptions extends ProgramOptions {
   readonly stopSignal?: NodeJS.Signals;
 }
 
+/** How a program of a node without a server is launched. */
+export interface LaunchOptions extends ProgramOptions {
+  /** It runs beside another one, and its end is no crash of the node. */
+  readonly mayFail?: boolean;
+}
+
 /** How a command is run to its end. */
 export interface RunOptions extends ProgramOptions {
   /** The node in whose folder it runs, and with which it is stopped and frozen. */
@@ -117,11 +123,12 @@ export class Processes implements Resource {
    * Launches one of the programs of a node that has no server, with pipes for its input and output. Its errors go to
    * the node's log. Any exit code but 0 counts as the end of a server.
    */
-  launch(node: string, program: string, args: readonly string[] = [], options: ProgramOptions = {}): PipedProcess {
+  launch(node: string, program: string, args: readonly string[] = [], options: LaunchOptions = {}): PipedProcess {
     const log = this.#logs.open(`${this.folder(node)}.log`);
     try {
       const child = this.#spawn(node, program, args, ['pipe', 'pipe', log], options);
       if (!isPiped(child)) throw new Error(`${program} could not be started`);
+      if (options.mayFail) return child;
       this.#noteLaunch(node, child);
       return child.prependListener('exit', () => {
         if (child.exitCode !== 0) this.#noteEnd(node, child, endOf(child));
@@ -287,7 +294,8 @@ const isPiped = (child: ChildProcess): child is PipedProcess => Boolean(child.st
 
 const idsOf = (children: readonly ChildProcess[]): readonly number[] => children.flatMap(({ pid }) => pid ?? []);
 
-async function kill(children: readonly ChildProcess[]): Promise<void> {
+/** Kills programs with all that they have started, and waits until they have ended. */
+export async function kill(children: readonly ChildProcess[]): Promise<void> {
   const running = children.filter(isRunning);
   const exits = running.map((child) => once(child, 'exit'));
   // A worker that outlives its parent still holds the port or the lock that the next start needs.

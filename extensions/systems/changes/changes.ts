@@ -12,7 +12,7 @@ import { placeOf } from '../compose/file/read.ts';
 import type { FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
 import { foldersInContainer, foldersInMemory, volumesForMemory, writtenFolder } from './containers.ts';
-import { type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
+import { adviceOfRows, type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
 import { type Migration, migrationOf, needsSteps, stepsOf, undoingStepsOf } from './migration.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
 import { isMergeable, nodesOf, nodesOutOfReach, type Proposal, saferFile, serviceOf } from './saferFile.ts';
@@ -239,6 +239,9 @@ export async function changesAfter(
   copy: FirstCopy | undefined,
   options: ChangeOptions,
 ): Promise<Changes> {
-  if (copy === undefined) return { proposed: [], remarks: budgetRemarks(lossRowsIn(record)) };
-  return changesAt(await siteOf(copy), record, options);
+  const changes: Changes = copy
+    ? await changesAt(await siteOf(copy), record, options)
+    : { proposed: [], remarks: budgetRemarks(lossRowsIn(record)) };
+  const repairs = adviceOfRows(record).map((what) => ({ what, isTried: false }));
+  return { ...changes, proposed: [...changes.proposed, ...repairs] };
 }

@@ -9,7 +9,9 @@ import type { DescribedCase, Searched } from '../../../reports/cases/kind.ts';
 import type { Deployment, Weakness } from '../clients/settings/tuning.ts';
 import { systemFixture } from '../runner/fixture.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
+import { harms } from '../stores/checks/costs/cells.ts';
 import { MACHINE_LOSS } from '../stores/driver/budget.ts';
+import { faults } from '../stores/faults/index.ts';
 import { plain, replicated, sharded } from '../stores/kind.ts';
 
 /** A harmful row of the table, or a violation that no row shows. */
@@ -56,12 +58,24 @@ export function hasUnacceptedLoss(row: Incident): boolean {
   return writesLostIn(row) > 0 && !costIn(row, WRITES_LOST)?.isWithinBudget;
 }
 
-/** Those rows, unless the store has kept its promise of durability. */
+/** The repair of a fault against which neither a setting nor a budget helps. */
+function ownAdviceOf(fault: string | undefined): string | undefined {
+  return faults.find(({ name }) => name === fault)?.blame?.advice;
+}
+
+/** The repairs of such faults whose rows show a loss, which may break no promise, or hide behind another finding. */
+export function adviceOfRows(record: Searched): readonly string[] {
+  const hasLoss = (row: Incident): boolean =>
+    hasUnacceptedLoss(row) || costIn(row, WRITES_LOST)?.harm === harms.everything;
+  return [...new Set(incidentsIn(record).flatMap((row) => (hasLoss(row) && ownAdviceOf(row.fault)) || []))];
+}
+
+/** The other rows with such a loss, unless the store has kept its promise of durability. */
 export function lossRowsIn(record: Searched): readonly Incident[] {
   const isBroken = record.result.findings.some(
     ({ status, failure }) => status === 'violation' && failure.property === 'DU-1',
   );
-  return isBroken ? incidentsIn(record).filter(hasUnacceptedLoss) : [];
+  return isBroken ? incidentsIn(record).filter((row) => hasUnacceptedLoss(row) && !ownAdviceOf(row.fault)) : [];
 }
 
 function harmOfFinding(finding: CaseFinding<DescribedCase>): Harm {
@@ -94,7 +108,7 @@ export function harmsIn(record: Searched, hasFailover: boolean): readonly Harm[]
     return { when: `when ${row.happened}`, cost, row, name: run.name, faults: run.plot.bands };
   });
   const ofFindings = findings
-    .filter(({ status }) => status === 'violation')
+    .filter(({ status, scenario }) => status === 'violation' && scenario.advice === undefined)
     .map(harmOfFinding)
     .filter(isOfStore);
   return distinctBy([...ofRows, ...ofFindings], ({ name, when, kind }) => `${name ?? when} ${kind}`);

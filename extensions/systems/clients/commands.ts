@@ -71,6 +71,13 @@ export class CommandClient implements CommandCalls {
     private readonly patienceMs: number,
   ) {}
 
+  /** A client for further processes of the same commands, which are known to work. Whatever those do is no mistake. */
+  beside(launch: Launch): CommandClient {
+    const client = new CommandClient(this.commands, launch, this.patienceMs);
+    Object.assign(client.#hasWorked, { write: true, end: true, read: true });
+    return client;
+  }
+
   async send(id: string, value?: string): Promise<Answer> {
     this.#expectNoMistake();
     if (runsForEachId(this.commands)) {
@@ -118,6 +125,11 @@ export class CommandClient implements CommandCalls {
         return [id, value];
       }),
     );
+  }
+
+  /** Runs `read`, and does not look at its output. */
+  async readUnjudged(): Promise<void> {
+    await this.run(this.commands.read);
   }
 
   /** Runs a command to its end, and gives its output. Rejects if it fails. */

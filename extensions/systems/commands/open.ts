@@ -10,14 +10,15 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { readAs } from '../../../fixtures/fileForm.ts';
 import { durations } from '../../host/durations.ts';
 import { endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
-import { Processes } from '../../host/processes/processes.ts';
+import { kill, type PipedProcess, Processes } from '../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
 import { noteSecretsOfFile } from '../../host/processes/settings.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
-import { ONLY_ONE_NODE } from '../stores/driver/library.ts';
+import { type Meeting, ONLY_ONE_NODE } from '../stores/driver/library.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
+import { Encounter, type Side } from './encounter.ts';
 import { type StoreFile, storeFile } from './file.ts';
 import { addProof, type Library } from './proof/proof.ts';
 import { Turns } from './turns.ts';
@@ -47,6 +48,8 @@ class CommandNode implements CommandCalls {
   /** A read that has not begun. It serves all who ask until then. */
   #nextListing: Promise<Listing> | undefined;
   #hasSeenData = false;
+  /** It takes all writes while it lasts. */
+  #encounter: Encounter | undefined;
 
   /** @param folder where the commands run. */
   constructor(
@@ -71,9 +74,28 @@ class CommandNode implements CommandCalls {
     return this.processes.run('sh', ['-c', script, path], { env: this.#variables });
   }
 
-  send(id: string, value?: string): Promise<Answer> {
-    const work = this.#whileUp(() => this.#client.send(id, value));
-    return runsForEachId(this.file) ? this.#turns.alone(work) : this.#turns.beside(work);
+  async send(id: string, value?: string): Promise<Answer> {
+    const shared = this.#encounter && (await this.#encounter.send(id, value));
+    if (shared !== undefined) return shared;
+    return this.#inTurn(
+      this.#turns,
+      this.#whileUp(() => this.#client.send(id, value)),
+    );
+  }
+
+  async runSecondProcess(meeting: Meeting): Promise<string | undefined> {
+    if (this.#life.end !== undefined) return undefined;
+    const encounter = new Encounter(() => this.#newSide(), this.settleMs);
+    this.#encounter = encounter;
+    return this.#turns.alone(async () => {
+      try {
+        await this.#client.endWriter();
+        return this.#life.end === undefined ? await encounter.play(meeting) : undefined;
+      } finally {
+        await encounter.end();
+        this.#encounter = undefined;
+      }
+    });
   }
 
   list(): Promise<Listing> {
@@ -101,7 +123,7 @@ class CommandNode implements CommandCalls {
   async stop(): Promise<void> {
     this.#life.end ??= 'the store is stopped';
     this.#nextListing = undefined;
-    await this.processes.stop(NODE);
+    await Promise.all([this.#encounter?.end(), this.processes.stop(NODE)]);
   }
 
   async shutDown(): Promise<string> {
@@ -110,6 +132,32 @@ class CommandNode implements CommandCalls {
       await this.#client.endWriter();
     });
     return 'the commands ended without being killed';
+  }
+
+  #inTurn(turns: Turns, write: () => Promise<Answer>): Promise<Answer> {
+    return runsForEachId(this.file) ? turns.alone(write) : turns.beside(write);
+  }
+
+  #newSide(): Side {
+    const turns = new Turns();
+    const children: PipedProcess[] = [];
+    let isKilled = false;
+    const client = this.#client.beside((command, variables) => {
+      if (isKilled) throw new Error('the process was killed');
+      const env = { ...this.#variables, ...variables };
+      const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env, mayFail: true });
+      children.push(child);
+      const ended = once(child, 'close').then(() => (child.exitCode === 0 ? undefined : endOf(child)));
+      return { input: child.stdin, output: child.stdout, ended };
+    });
+    return {
+      client,
+      inTurn: (write) => this.#inTurn(turns, write),
+      kill() {
+        isKilled = true;
+        return kill(children);
+      },
+    };
   }
 
   #whileUp<Result>(work: () => Promise<Result>): () => Promise<Result> {
@@ -192,6 +240,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       ...(notPromised !== undefined && { notPromised }),
       unavailable: ADVICE,
       addProof: (destination, state) => addProof(destination, library, state),
+      runSecondProcess: (meeting) => node.runSecondProcess(meeting),
       start: () => node.start(),
       stop: () => node.stop(),
       stopGracefully: () => node.shutDown(),

@@ -74,9 +74,10 @@ export function checkedRun(
     const told = [message, ...crashes].join('; ');
     return [told, ...(lost === undefined && 'nodes' in offered ? errorsOfNamed(told, logs, isLate) : [])].join('; ');
   };
+  const stepsUpTo = (step: number) => (played.at(-1) ?? scenario).steps.slice(0, step + 1);
   const weightOf = ({ lost, step, harshness }: Played['violations'][number]) => {
     if (lost === undefined || harshness !== undefined) return undefined;
-    const taken = kind.harshnessOf?.((played.at(-1) ?? scenario).steps.slice(0, step + 1));
+    const taken = kind.harshnessOf?.(stepsUpTo(step));
     // Most stores lose something at a power loss, which must not stand for a loss that needs none.
     return { harshness: taken, precedence: Number(taken === harshnesses.power) };
   };
@@ -88,7 +89,12 @@ export function checkedRun(
     isConfirmed,
   }: Omit<Played['violations'][number], 'message'>) =>
     step >= 0 && step < scenario.steps.length && !isOutage && !isStandstill && !isConfirmed;
-  const failures = run.violations.map(({ isLate, message, ...violation }, nth) => ({
+  const blamed = (violation: Played['violations'][number]): Played['violations'][number] => {
+    const blame = kind.blameFor?.(violation.property, stepsUpTo(violation.step));
+    if (blame === undefined) return violation;
+    return { ...violation, message: `${blame.circumstance}, ${violation.message}`, advice: blame.advice };
+  };
+  const failures = run.violations.map(blamed).map(({ isLate, message, ...violation }, nth) => ({
     ...{
       ...weightOf({ message, ...violation }),
       ...violation,

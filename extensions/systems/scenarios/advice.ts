@@ -30,6 +30,7 @@ const activities: Readonly<Record<string, string>> = {
   syncDisks: 'syncing the disks',
   fillDisk: 'filling or freeing a disk',
   crashPoints: 'crash points',
+  runSecondProcess: 'running a second process',
   damageFile: 'damaging a file',
   replace: 'giving a node an empty disk',
   repair: 'the repair',

@@ -15,6 +15,8 @@ export interface NamedFault {
   readonly title?: string;
   /** The driver's methods that it calls. The first injects it, and returns the proof. */
   readonly needs: readonly string[];
+  /** Whether it means anything for this sort of system. Where it does not, no report misses it. */
+  appliesTo?(driver: SystemDriver): boolean;
   /** Why this design cannot be given the fault, although its driver has the methods. */
   obstacle?(driver: SystemDriver): string | undefined;
 }
@@ -49,11 +51,14 @@ export function lackingFor({ name, needs }: NamedFault, driver: SystemDriver): r
 
 /** Those of the faults that a driver offers. */
 export function offeredBy<Fault extends NamedFault>(driver: SystemDriver, faults: readonly Fault[]): readonly Fault[] {
-  return faults.filter((fault) => lackingFor(fault, driver).length === 0 && fault.obstacle?.(driver) === undefined);
+  return faults
+    .filter((fault) => fault.appliesTo?.(driver) !== false && lackingFor(fault, driver).length === 0)
+    .filter((fault) => fault.obstacle?.(driver) === undefined);
 }
 
 function reasonAgainst(fault: NamedFault, driver: SystemDriver, names: readonly string[]): string | undefined {
   const { name, needs } = fault;
+  if (fault.appliesTo?.(driver) === false) return names.includes(name) ? 'it is for another sort of store' : undefined;
   const declared = driver.notPromised?.[name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;

@@ -89,6 +89,11 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   simpler?(step: S): readonly S[];
   /** One of `harshnesses`: that of the harshest fault among these steps. */
   harshnessOf?(steps: readonly S[]): number;
+  /** The words with which a violation after these steps begins, and its usual repair, if the steps tell its cause. */
+  blameFor?(
+    property: string,
+    steps: readonly S[],
+  ): { readonly circumstance: string; readonly advice: string } | undefined;
   /** The steps with a milder fault or none, which may show this harm to data too. Undefined if there are none. */
   milder?(steps: readonly S[], violation: Pick<Violation, 'cause'>): readonly S[] | undefined;
   /** The shared faults that its steps use. */

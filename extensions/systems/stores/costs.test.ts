@@ -210,7 +210,10 @@ describe('the scenarios of the table', () => {
     const goalsOf = (store: Store) => planFor(validated(store).kind, store, {}).goals;
     const [three, two] = [memoryCluster('machine faults'), memoryCluster('quorum of all')];
     const { quorum: _, leader: _leader, restoreQuorum: _restore, fullCopies: _copies, ...plain } = three;
-    const measured = [three, two, plain].flatMap(goalsOf).filter(({ measureRank }) => measureRank !== undefined);
+    const library = { ...plain, runSecondProcess: async () => {} };
+    const measured = [three, two, plain, library]
+      .flatMap(goalsOf)
+      .filter(({ measureRank }) => measureRank !== undefined);
     expect(new Set(measured.map(({ cases }) => cases[0]?.id))).toEqual(new Set(tableScenarios));
     expect(new Set(['crash', 'freeze', ...Object.keys(faultsInHelp)])).toEqual(new Set(faults.map(({ name }) => name)));
   });

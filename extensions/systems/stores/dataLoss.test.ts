@@ -19,6 +19,7 @@ describe('faults of the machines', () => {
     ['counts nodes that are cut off', 'partition', 'WQ-3 too few copies', 'fixed leader'],
     ['ignores a full disk', 'disk-full', LOST],
     ['copies a damaged node', 'corruption', LOST],
+    ['empty leader stays in office', 'empty-disk', LOST],
     ['shutdown drops the log', 'rolling-restart', LOST],
   ];
 
@@ -33,8 +34,10 @@ describe('faults of the machines', () => {
 
   test('each has a mutant', () => {
     expect(mutants.map(([, fault]) => fault).sort()).toEqual(
-      // Crash points need real files, and have their mutants in their own folder.
-      faults.flatMap(({ name, title }) => (title && name !== 'crash-points' ? name : [])).sort(),
+      // Those two need real files, and have their mutants in `crashPoints/` and `../commands/`.
+      faults
+        .flatMap(({ name, title }) => (title && !['crash-points', 'second-process'].includes(name) ? name : []))
+        .sort(),
     );
   });
 

@@ -44,7 +44,7 @@ function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
 /** All goals in the order of their importance, given those of the checks. */
 export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
   const offered = offeredBy(driver, faultsFor(asSharded(driver) !== undefined));
-  const chosen = withOnRequest(inOrder(driver, offered, ofChecks), offered);
+  const chosen = withOnRequest(inOrder(driver, offered, ofChecks), offered, driver);
   const goals = withTableRows(chosen, [...new Set([crash, ...offered])], driver);
   return [...goals, ...boundGoals(goals, driver)];
 }

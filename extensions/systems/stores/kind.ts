@@ -12,7 +12,7 @@ import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import { faultsFor } from './faults/index.ts';
-import { faultIn } from './faults/steps.ts';
+import { blameFor, faultIn } from './faults/steps.ts';
 import { fixedScenarios } from './fixedScenarios.ts';
 import type { StoreCheck } from './goals/shorthands.ts';
 import type { StoreStep } from './goals/step.ts';
@@ -63,6 +63,7 @@ export const plain = {
   simpler: simplerSteps,
   harshnessOf,
   milder,
+  blameFor,
   lacking,
   describe: (step) => describeStep(step),
   attach: (driver, run) => new StoreSession(driver, run),

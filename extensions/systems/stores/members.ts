@@ -54,6 +54,7 @@ export const storeMembers: MemberTypes<Store> = {
   stopGracefully: 'function?',
   crashPoints: 'function?',
   addProof: 'function?',
+  runSecondProcess: 'function?',
   crashPointsMs: 'count?',
   strictPosix: 'boolean?',
   procedures: 'object?',

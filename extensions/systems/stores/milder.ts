@@ -4,6 +4,7 @@ import { harshnesses } from '../history/checker.ts';
 import { crash } from './faults/crash.ts';
 import { crashPoints } from './faults/crashPoints.ts';
 import { power } from './faults/power.ts';
+import { secondProcess } from './faults/secondProcess.ts';
 import { faultIn } from './faults/steps.ts';
 import type { StoreStep } from './goals/step.ts';
 
@@ -24,11 +25,14 @@ export function harshnessOf(steps: readonly StoreStep[]): number {
   return Math.max(harshnesses.none, ...steps.map(harshnessOfStep));
 }
 
-/** A kill takes the place of each power loss. Without any of those, all faults are left out. */
+/** A kill takes the place of each power loss, or else of each second process. Without any of those, all faults are left out. */
 export function milder(steps: readonly StoreStep[]): readonly StoreStep[] | undefined {
   const harshness = harshnessOf(steps);
   // A search of crash points has its own controls.
   if (harshness === harshnesses.none || steps.some((step) => step.do === crashPoints.name)) return undefined;
+  const isShared = (step: StoreStep): boolean => step.do === secondProcess.name;
+  if (harshness < harshnesses.power && steps.some(isShared))
+    return steps.map((step) => (isShared(step) && 'nodes' in step ? { do: 'restart', nodes: step.nodes } : step));
   if (harshness < harshnesses.power) return steps.filter((step) => calm.has(step.do));
   return steps.map((step) => (step.do === power.name && 'nodes' in step ? { ...step, do: 'stop' } : step));
 }

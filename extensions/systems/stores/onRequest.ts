@@ -1,9 +1,11 @@
 /**
- * Lists the extra scenarios that a default run leaves out, since the rest of the run catches what they catch: each adds
+ * Lists the scenarios that a default run leaves out, since the rest of the run catches what they catch: each adds
  * less than one in 500 generated flaws. They still run when `--scenario` names them. `tools/chooseScenarios.ts` repeats
  * the choice.
  */
 
+import { isLibrary } from './driver/library.ts';
+import type { Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
 import type { StoreGoal } from './goals/shorthands.ts';
 
@@ -62,16 +64,30 @@ export const needlessWithoutDiskFaults: readonly string[] = [
   'partition-leader-thrice-load',
 ];
 
+/**
+ * The kit itself refuses the writes to a stopped library, and its only node crashes three times under load in another
+ * scenario. `testing/generated/libraries.long.test.ts` shows that no generated flaw needs these.
+ */
+const needlessForLibraries: readonly string[] = ['crash-too-many', 'crash-spreads-load'];
+
 /** The choice was made for stores with these faults. One that lacks any of them keeps all its scenarios. */
 const usualFaults = ['partition', 'rolling-restart'];
 const diskFaults = ['power', 'disk-full', 'corruption'];
 
-/** Marks the goals of those scenarios. */
-export function withOnRequest(goals: readonly StoreGoal[], offered: readonly Fault[]): readonly StoreGoal[] {
+function needlessFor(driver: Store, offered: readonly Fault[]): readonly string[] {
+  if (isLibrary(driver)) return needlessForLibraries;
   const hasAll = (names: readonly string[]) => names.every((name) => offered.some((fault) => fault.name === name));
-  if (!hasAll(usualFaults)) return goals;
-  const needless = hasAll(diskFaults) ? needlessWithDiskFaults : needlessWithoutDiskFaults;
-  const isNeedless = ({ isExtra, scenarios }: StoreGoal) =>
-    isExtra === true && scenarios.every(({ id }) => needless.includes(id));
+  if (!hasAll(usualFaults)) return [];
+  return hasAll(diskFaults) ? needlessWithDiskFaults : needlessWithoutDiskFaults;
+}
+
+/** Marks the goals of those scenarios. */
+export function withOnRequest(
+  goals: readonly StoreGoal[],
+  offered: readonly Fault[],
+  driver: Store,
+): readonly StoreGoal[] {
+  const needless = needlessFor(driver, offered);
+  const isNeedless = ({ scenarios }: StoreGoal) => scenarios.every(({ id }) => needless.includes(id));
   return goals.map((goal) => (isNeedless(goal) ? { ...goal, isOnRequest: true } : goal));
 }

@@ -75,6 +75,7 @@ export class StoreSession implements Session<StoreStep> {
 
   async #take(step: StoreStep): Promise<void> {
     const cluster = this.#cluster;
+    if (cluster.isGivenUp) return;
     if (isRehearsalStep(step)) return this.#rehearsal.apply(step);
     if ('nodes' in step) return this.#inject(step);
     switch (step.do) {
@@ -124,7 +125,7 @@ export class StoreSession implements Session<StoreStep> {
     const [cluster, isNew] = [this.#cluster, this.run.step < 0];
     if (isNew) await cluster.liveness.ready();
     await this.#rehearsal.finish();
-    await cluster.heal();
+    if (!cluster.isGivenUp) await cluster.heal();
     if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
     if (cluster.isWornOut || this.#measuring.mayHaveDiverged(this.driver)) this.run.isReusable = false;
   }

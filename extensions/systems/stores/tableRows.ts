@@ -28,6 +28,8 @@ export const tableScenarios: readonly string[] = [
   'freeze-leader',
   'power-all',
   'crash-all',
+  'empty-disk-at-once',
+  'second-process-closed',
   'corruption-flip',
   'disk-full-leader',
   'disk-full-all',

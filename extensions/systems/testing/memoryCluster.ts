@@ -29,6 +29,7 @@ export type Flaw =
   | 'needs the log'
   | 'always copies in full'
   | 'empty node stays empty'
+  | 'empty leader stays in office'
   | 'never syncs'
   | 'counts nodes that are cut off'
   | 'ignores a full disk'
@@ -38,6 +39,8 @@ export type Flaw =
 /** None breaks a promise. */
 export type Freedom =
   | 'fixed leader'
+  | 'replaces only followers'
+  | 'followers refuse an empty leader'
   | 'five nodes'
   | 'quorum of all'
   | 'slow start'
@@ -74,6 +77,8 @@ class MemoryCluster {
   readonly members: readonly Member[];
   readonly quorum: number;
   links: readonly Link[] = [];
+  /** The leader that has stopped, until another is elected. */
+  formerLeader: string | undefined;
   #leader: Member | undefined;
   #term = 0;
   #hasLostMajority = false;
@@ -169,7 +174,10 @@ class MemoryCluster {
     if (this.has('memory only') || (this.has('followers keep nothing on disk') && !member.believesToLead))
       member.ids = [];
     if (member.stored && this.has('ignores a full disk')) member.ids = member.stored;
-    if (member === this.#leader) this.#leader = undefined;
+    if (member === this.#leader) {
+      this.formerLeader = member.name;
+      this.#leader = undefined;
+    }
     Object.assign(member, { state: 'stopped', hasJoined: false, believesToLead: false });
     if (!this.hasMajority && this.has('waits for its last members'))
       [this.#leader, this.#hasLostMajority] = [undefined, true];
@@ -189,6 +197,7 @@ class MemoryCluster {
     const winner = this.has('elects a stale node') ? able.at(-1) : able.find(isUpToDate);
     if (winner === undefined) return;
     [this.#leader, this.#hasLostMajority] = [winner, false];
+    this.formerLeader = undefined;
     this.#term += 1;
   }
 
@@ -263,8 +272,15 @@ export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicate
       clearTimeout(starting.get(node));
       set(node, { state: on ? 'frozen' : 'running' });
     },
-    replace(node) {
-      set(node, { ids: [], term: 0, needsFullCopy: true, isStuck: cluster.has('empty node stays empty') });
+    async replace(node) {
+      const wasLeader = node === cluster.formerLeader;
+      if (wasLeader && cluster.has('replaces only followers')) throw new Error('there is no leader to copy from');
+      const keepsOffice = wasLeader && cluster.has('empty leader stays in office');
+      const isStuck = cluster.has('empty node stays empty');
+      set(node, { ids: [], term: keepsOffice ? 1e9 : 0, needsFullCopy: true, isStuck });
+      if (node === 'a' && cluster.has('followers refuse an empty leader'))
+        for (const { name } of cluster.members) set(name, { isStuck: true });
+      if (keepsOffice) set(node, { state: 'running' });
       return start(node);
     },
     async compact() {

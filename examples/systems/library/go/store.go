@@ -36,9 +36,9 @@ func main() {
 	var id, value string
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); fmt.Println(id) {
 		fmt.Sscan(lines.Text(), &id, &value)
-		check(os.WriteFile("new", []byte(value), 0o600))
-		sync("new")
-		check(os.Rename("new", id))
+		check(os.WriteFile("new-"+id, []byte(value), 0o600))
+		sync("new-" + id)
+		check(os.Rename("new-"+id, id))
 		// To see the test fail, delete the next line: a rename is safe only after a sync of its folder.
 		sync(".")
 	}

@@ -5,13 +5,13 @@ import { createInterface } from 'node:readline';
 process.chdir(process.env.DATA);
 const folder = openSync('.');
 if (process.argv[2] === 'read') {
-  for (const id of readdirSync('.')) if (id !== 'new') console.log(id, readFileSync(id, 'utf8'));
+  for (const id of readdirSync('.')) if (id.startsWith('w')) console.log(id, readFileSync(id, 'utf8'));
 } else {
   for await (const line of createInterface({ input: process.stdin })) {
     const [id, value] = line.split(' ');
     try {
-      writeFileSync('new', value, { flush: true });
-      renameSync('new', id);
+      writeFileSync(`new-${id}`, value, { flush: true });
+      renameSync(`new-${id}`, id);
       // To see the test fail, delete the next line: a rename is safe only after a sync of its folder.
       fsyncSync(folder);
       console.log(id);

@@ -5,7 +5,7 @@
 
 import { durations } from '../../../host/durations.ts';
 import { wrongAnswer } from '../../history/answers.ts';
-import { type Run, Stopped } from '../../history/run.ts';
+import { MethodFailure, type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import {
@@ -19,6 +19,7 @@ import {
   outlook,
 } from '../state/quorum.ts';
 import { Rounds } from '../state/rounds.ts';
+import { LOAD_AFTER_FAULT } from '../state/stalls.ts';
 import { keys } from '../workloads/keys.ts';
 import { transactions } from '../workloads/transactions.ts';
 import { Client } from './client.ts';
@@ -48,6 +49,8 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   readonly roles: Roles;
   readonly liveness: Waiting;
   readonly load: Load;
+  /** Set by a step after which the store promises nothing. No further step or check follows. */
+  isGivenUp = false;
   readonly #rounds: Rounds;
   readonly #probes: Probes;
   /** The node that has got an empty disk since the cluster last came to rest. */
@@ -88,7 +91,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Whether the next scenario is quicker on a new system, because this one has much data, other nodes, or would first need a long wait. */
   get isWornOut(): boolean {
-    return this.hasMuchData || this.#mayBeRefilling || this.nodes.membership.hasChanged;
+    return this.isGivenUp || this.hasMuchData || this.#mayBeRefilling || this.nodes.membership.hasChanged;
   }
 
   get isLoaded(): boolean {
@@ -340,8 +343,46 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const needsOthers = this.hasQuorum && replicationOf(this.driver).fixedLeader === undefined;
     // Where the others cannot do without this node, its disk may be the last of a quorum, and the kit must not take it.
     if (needsOthers && !(await this.#writeWithout(node)) && this.#wasAnyEmptied) return this.#giveUpReplacing();
-    this.#wasAnyEmptied = true;
     await this.nodes.replace(node);
+    await this.#refill(node);
+  }
+
+  /** Ends all faults and the load, and waits until every node holds every write. */
+  async bringLevel(): Promise<void> {
+    await this.heal();
+    await this.quiesce();
+    if (isLazy(this.driver)) await this.nodes.repair();
+    else if (!canSeeRefill(this.driver)) await this.run.sleep(this.run.settleMs);
+  }
+
+  /**
+   * Restarts a node with an empty disk, and gives the others no time to miss it. The load pauses before that, since no
+   * design survives the loss of a disk that is one of the few with the latest writes.
+   */
+  async returnEmpty(node: string, fault: string): Promise<void> {
+    const { driver, run, nodes, load, liveness } = this;
+    // The node that was emptied before may still be waiting for an operator.
+    if (this.#wasAnyEmptied && !canSeeRefill(driver)) return;
+    const wasLoaded = load.isRunning;
+    await this.bringLevel();
+    const stop = () => nodes.stop([node], fault, 'lost its disk');
+    await stop();
+    if (wasLoaded) {
+      run.observe(LOAD_AFTER_FAULT, true);
+      load.start(liveness.answerMs);
+    }
+    await nodes.replace(node).catch(async (error: unknown) => {
+      if (!(error instanceof MethodFailure)) throw error;
+      // The driver's procedure may need a leader, so it gets a second chance after the failover.
+      await stop();
+      await this.write();
+      await nodes.replace(node);
+    });
+    await this.#refill(node);
+  }
+
+  async #refill(node: string): Promise<void> {
+    this.#wasAnyEmptied = true;
     this.#emptied = node;
     await this.liveness.readOnce(this.liveness.refusalMs);
     await this.settle();

@@ -1,6 +1,7 @@
 /** Declares the budget of a store: how much it may lose, and for how long it may stall, and still conform. */
 
 import { between, objectOf, optional, type SchemaOf } from '../../../../model/util/schema.ts';
+import { SECOND_PROCESS } from './library.ts';
 
 /** What one fault may cost. */
 export interface Allowance {
@@ -35,12 +36,12 @@ export function budgetSchema(faults: readonly string[]): SchemaOf<Budget> {
   return objectOf({ ...allowance, ...Object.fromEntries(ofFaults) }, false);
 }
 
-/** What this fault may cost. */
+/** What this fault may cost. One of two processes may be killed, which costs what a crash does. */
 export function allowanceFor(
   budget: Budget | undefined,
   fault: string,
 ): { readonly [Key in keyof Allowance]: number | undefined } {
-  const own = budget?.[fault];
+  const own = budget?.[fault] ?? (fault === SECOND_PROCESS ? budget?.crash : undefined);
   const { lostMs = budget?.lostMs, stalledMs = budget?.stalledMs } = typeof own === 'object' ? own : {};
   return { lostMs, stalledMs };
 }

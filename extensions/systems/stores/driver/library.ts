@@ -25,8 +25,30 @@ export interface FailedState {
   readonly invented: readonly string[];
 }
 
-/** Only the kit supplies this member. */
+/** The name of the fault that runs two processes of a library at once. */
+export const SECOND_PROCESS = 'second-process';
+
+/** What the second process does. A `successor` is a writer that is still starting when one of the two ends. */
+export const secondRoles = ['writer', 'reader', 'successor'] as const;
+
+/** The two processes. The first is a writer. */
+export const sides = ['first', 'second'] as const;
+
+/** How two processes meet. */
+export interface Meeting {
+  readonly second: (typeof secondRoles)[number];
+  /** The one that ends before the other. */
+  readonly leaves: (typeof sides)[number];
+  /** Whether it is killed, and not closed. */
+  readonly isKilled: boolean;
+  /** How much later it ends, in percent of the time that a start takes. */
+  readonly phase: number;
+}
+
+/** Only the kit supplies these members. */
 export interface LibraryMembers {
+  /** Shares the writes that come meanwhile between two processes. It gives its proof once both have ended. */
+  runSecondProcess?(meeting: Meeting): Promise<unknown>;
   /** Adds to the folder of a kept state what shows its failure without the kit. */
   addProof?(folder: string, state: FailedState): Promise<unknown>;
 }

@@ -66,7 +66,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   readNode?(node: string): Promise<readonly string[]>;
   /** Suspends or resumes a node. Its connections stay open, but it stores nothing. */
   freeze?(node: string, on: boolean): Promise<unknown>;
-  /** Starts a stopped follower with an empty disk, as an operator would. */
+  /** Starts a stopped node with an empty disk, as an operator would. It may have been the leader until just now. */
   replace?(node: string): Promise<unknown>;
   /** Starts a further, empty node, makes it a member, and gives its name. */
   addNode?(): Promise<string>;

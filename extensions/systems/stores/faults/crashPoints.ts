@@ -25,8 +25,14 @@ const RANDOM_SAMPLE = 8;
 const LARGEST_SAMPLE = 100_000;
 const LONGEST_MS = 86_400_000;
 
-/** What all faults together have time for. Of the ways in which a node gets a copy, only the first that applies is taken. */
-const brief: readonly (readonly Search[])[] = [['writes'], ['failed-calls'], ['replacement', 'catch-up', 'compaction']];
+/** What all faults together have time for: the first of each list that applies. A node gets its data in three ways. */
+const brief: readonly (readonly Search[])[] = [
+  ['writes'],
+  ['failed-calls'],
+  ['catch-up', 'compaction'],
+  ['snapshot'],
+  ['replacement'],
+];
 /** A crash in the first start loses no data, and so comes last. */
 const thorough: readonly Search[] = [
   'writes',

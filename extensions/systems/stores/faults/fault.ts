@@ -51,6 +51,16 @@ export interface Supply {
   methods(machine: Machine, driver: Pick<Store, 'nodes' | 'settleMs'>): MachineFaults;
 }
 
+/** What a report says of harm that a fault has done alone. */
+export interface Blame {
+  /** Those whose violations it explains. */
+  readonly properties: readonly string[];
+  /** Begins the message. */
+  readonly circumstance: string;
+  /** What to change. No setting of a server and no budget is proposed beside it. */
+  readonly advice: string;
+}
+
 /** A fault of a store. */
 export interface Fault extends NamedFault, EndedFault {
   /** Completes "b was ..." in a certificate. For a fault of links, the certificate has the text of its events instead. */
@@ -66,6 +76,7 @@ export interface Fault extends NamedFault, EndedFault {
   /** It does not begin on a node that has one of these faults. */
   readonly conflicts?: readonly string[];
   readonly supply?: Supply;
+  readonly blame?: Blame;
   readonly actions: readonly Action[];
   /** For a fault that is not mixed with others: the one step of its random scenarios, or undefined if it has none. */
   aloneAtRandom?(driver: Store): fc.Arbitrary<FaultStep> | undefined;

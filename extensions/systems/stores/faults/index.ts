@@ -4,20 +4,24 @@ import { corruption } from './corruption.ts';
 import { crash } from './crash.ts';
 import { crashPoints } from './crashPoints.ts';
 import { diskFull } from './diskFull.ts';
+import { emptyDisk } from './emptyDisk.ts';
 import type { Fault } from './fault.ts';
 import { freeze } from './freeze.ts';
 import { partition } from './partition.ts';
 import { power } from './power.ts';
 import { rollingRestart } from './rollingRestart.ts';
+import { secondProcess } from './secondProcess.ts';
 
 /** Every fault. Those that most often lose data come first, and are tried first. `crash` must stay the first, since it is ended last. */
 export const faults: readonly Fault[] = [
   crash,
+  secondProcess,
   power,
   partition,
   freeze,
   diskFull,
   corruption,
+  emptyDisk,
   rollingRestart,
   crashPoints,
 ];

@@ -8,7 +8,7 @@ import type { AnyMembers, SchemaOf } from '../../../../model/util/schema.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DrawnScenario } from '../../scenarios/kind.ts';
 import type { Store } from '../driver/store.ts';
-import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
+import type { Action, Blame, Cluster, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
 
 /** The actions of these faults as cases of a schema. */
@@ -31,6 +31,12 @@ export function actionOf(step: FaultStep): Action & { readonly fault: Fault } {
 /** The fault that steps are about: the last in the list of all that they begin, since most scenarios also crash nodes. */
 export function faultIn(steps: readonly Step[]): Fault | undefined {
   return faults.findLast(({ actions }) => actions.some(({ name }) => steps.some((step) => step.do === name)));
+}
+
+/** What to say of a violation after these steps, if they have only one fault and that knows its usual cause. */
+export function blameFor(property: string, steps: readonly Step[]): Blame | undefined {
+  const [only, ...others] = new Set(steps.flatMap((step) => faultIn([step]) ?? []));
+  return others.length === 0 && only?.blame?.properties.includes(property) ? only.blame : undefined;
 }
 
 /** Takes a step whose nodes have their names. A fault leaves out the nodes on which it would conflict with another. */

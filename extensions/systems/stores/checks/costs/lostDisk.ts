@@ -5,11 +5,12 @@ import type { CheckContext, Violation } from '../../../history/checker.ts';
 import { seconds } from '../../../history/run.ts';
 import { allowanceFor, MACHINE_LOSS } from '../../driver/budget.ts';
 import type { Store } from '../../driver/store.ts';
-import { nameOf } from '../../state/dataset.ts';
+import { nameOf, someOf } from '../../state/dataset.ts';
+import { EMPTY_DISK, type EmptiedLeader } from '../../state/emptiedLeader.ts';
 import { isWithinBudget } from '../../state/losses.ts';
 import { isLeaderless } from '../../state/quorum.ts';
 import type { WithoutLeader } from '../../state/survivors.ts';
-import { cell, costsOf, harms, UNBOUNDED } from './cells.ts';
+import { cell, costsOf, harms, type Row, UNBOUNDED } from './cells.ts';
 
 /** The row of a store with one node. */
 export const LOST_DISK = { id: 'only-disk', happened: 'the disk was lost for good' };
@@ -35,6 +36,34 @@ export function tellLostDisk(driver: Store, context: CheckContext, line: number)
     const row = { id: 'node/disk', happened: 'one node lost its disk' };
     context.incident(row, costsOf({ lost, stalled: unknown, back: unknown }), how);
   }
+}
+
+function costOfEmptiedLeader({ leader, hasReturned, ids, copies, watchedMs }: EmptiedLeader, line: number): Row {
+  const unknown = cell('unknown', harms.unknown, line);
+  const unseen = (reason: string): Row => ({
+    lost: cell(`unknown: ${reason}`, harms.unknown, line),
+    stalled: unknown,
+    back: unknown,
+  });
+  if (!hasReturned) return unseen('the leader could not be started anew');
+  const stalled = cell('no load ran', harms.idle, line);
+  const holders = copies.flatMap(({ node, held }) => (held === ids ? node : []));
+  if (holders.includes(leader))
+    return { lost: cell('none', 0, line), stalled, back: cell(`within ${seconds(watchedMs)}`, watchedMs, line) };
+  if (holders.length > 0) {
+    const lost = cell(`none: still on ${someOf(holders)} after ${seconds(watchedMs)}`, 0, line);
+    return { lost, stalled, back: cell('needs an operator', UNBOUNDED / 2, line) };
+  }
+  if (copies.some(({ held }) => held === undefined)) return unseen('not all nodes answer');
+  const extent = copies.every(({ held }) => held === 0) ? 'everything' : 'a part of each copy';
+  const lost = cell(`${extent}: the followers copied the empty leader`, harms.everything, line);
+  return { lost, stalled, back: cell('needs a backup', UNBOUNDED, line) };
+}
+
+/** Adds the row of a fixed leader that has come back empty. Like the loss of its machine, that breaks no promise. */
+export function tellEmptiedLeader(seen: EmptiedLeader, context: CheckContext, line: number): void {
+  const row = { id: `leader/${EMPTY_DISK}`, happened: 'the leader came back empty at once' };
+  context.incident(row, costsOf(costOfEmptiedLeader(seen, line)), { fault: EMPTY_DISK });
 }
 
 /** A budget for all faults is meant for those that leave the disk, so only one under the name of this fault counts. */

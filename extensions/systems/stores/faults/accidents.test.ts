@@ -1,0 +1,107 @@
+/** What runs and reports make of a second process on one folder, and of a node that comes back empty at once. */
+import { describe, expect, test } from 'vitest';
+import type { SystemResult } from '../../runner/checkSystem.ts';
+import { type Flaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
+import { check } from '../../testing/verdicts.ts';
+import type { Meeting } from '../driver/library.ts';
+import type { Store } from '../driver/store.ts';
+
+const violations = ({ findings }: SystemResult) =>
+  findings.flatMap(({ status, failure }) => (status === 'violation' ? failure : []));
+
+const rowOf = ({ totals }: SystemResult, id: string) =>
+  totals?.incidents?.find((each) => each.id === id)?.costs.map(({ text }) => text);
+
+/** A library in memory that loses its newest id at each of these accidents. */
+function library(losesAt: 'nothing' | 'a second process' | 'any kill', more: Partial<Store> = {}): Store {
+  const ids: string[] = [];
+  let isUp = true;
+  const ifUp = () => pause(100).then(() => (isUp ? undefined : Promise.reject(new Error('stopped'))));
+  return {
+    nodes: ['store'],
+    settleMs: 5000,
+    write: (id) => ifUp().then(() => (ids.push(id) ? 'ok' : 'unknown')),
+    read: () => ifUp().then(() => [...ids]),
+    async stop() {
+      isUp = false;
+      if (losesAt === 'any kill') ids.pop();
+    },
+    async start() {
+      isUp = true;
+    },
+    async runSecondProcess({ isKilled }: Meeting) {
+      await pause(500);
+      if (losesAt === 'a second process' || (losesAt === 'any kill' && isKilled)) ids.pop();
+      return 'it was refused';
+    },
+    close: async () => {},
+    ...more,
+  };
+}
+
+describe('a second process', { tags: 'long' }, () => {
+  const onlyThose = { scenarios: ['second-process-closed', 'second-process-killed'], runs: 0 };
+
+  test('that costs a write is named as the cause, with both ways out', async () => {
+    const result = await check(() => library('a second process'), { runs: 0, bail: true });
+    expect(violations(result)).toMatchObject([
+      {
+        property: 'DU-1',
+        message: expect.stringMatching(/^after two processes had the folder open, /),
+        advice: expect.stringMatching(/^lock the folder.*notPromised: \{ second-process: REASON \}/),
+      },
+    ]);
+  });
+
+  test('is not blamed for what any kill takes', async () => {
+    const [violation] = violations(await check(() => library('any kill'), onlyThose));
+    expect(violation?.property).toBe('DU-1');
+    expect(violation?.message).not.toContain('two processes');
+  });
+
+  test('may lose by its kill what the budget of a crash allows', async () => {
+    const result = await check(() => library('any kill', { budget: { crash: { lostMs: 1000 } } }), onlyThose);
+    expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+  });
+
+  test('is not started where one process is all that is promised, also not at random', async () => {
+    const notPromised = { 'second-process': 'the manual allows one process' };
+    expect((await check(() => library('a second process', { notPromised }), { runs: 3 })).verdict).toBe('conforms');
+  });
+});
+
+describe('a leader that comes back empty at once', () => {
+  const play = (...traits: (Flaw | Freedom)[]) =>
+    check(() => memoryCluster(...traits), { scenarios: ['empty-disk-at-once'], runs: 0 });
+
+  test('must not spread its empty disk', async () => {
+    const result = await play('empty leader stays in office');
+    expect(violations(result)).toMatchObject([
+      { property: 'DU-1', kind: 'acknowledged write lost', advice: expect.stringContaining('as a follower') },
+    ]);
+    expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(/^at least \d/);
+  });
+
+  test.each<Freedom[]>([['five nodes'], ['quorum of all'], ['slow start']])(
+    'costs a sound cluster nothing: %s',
+    async (...freedoms) => {
+      const result = await play(...freedoms);
+      expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+      expect(rowOf(result, 'leader/empty-disk')?.[0]).toBe('none');
+    },
+  );
+
+  test('is replaced after the failover if the driver cannot do that sooner', async () => {
+    expect(await play('replaces only followers')).toMatchObject({ verdict: 'conforms', findings: [] });
+  });
+
+  test.each<[Freedom[], RegExp]>([
+    [[], /^everything: the followers copied the empty leader$/],
+    [['followers refuse an empty leader'], /^none: still on b, c/],
+    [['replaces only followers'], /^unknown: /],
+  ])('breaks no promise if it is fixed, and the table tells what it costs (%s)', async (freedoms, lost) => {
+    const result = await play('fixed leader', ...freedoms);
+    expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+    expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(lost);
+  });
+});
