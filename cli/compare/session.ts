@@ -143,8 +143,8 @@ export class Session {
 
   async #with<T>(hasSharedData: boolean, work: (opened: Opened) => Promise<T>): Promise<T> {
     const { base: given, target: spec, profile, without, out, env, timeMs } = this.#request;
-    const startLimitMs = timeMs && timeMs - this.#progress.elapsedMs;
-    const builds = new Builds(profile, { without, hasSharedData, startLimitMs, terminal: this.#progress }, out);
+    const startByMs = timeMs && Date.now() + timeMs - this.#progress.elapsedMs;
+    const builds = new Builds(profile, { without, hasSharedData, startByMs, terminal: this.#progress }, out);
     let hasStarted = false;
     this.#progress.show(
       `starting ${'open' in given ? 'both builds' : 'the target'}${hasSharedData ? ' with shared data' : ''}`,

@@ -191,7 +191,7 @@ async function started(
     faults,
     hasSharedData = false,
     endMs = Number.POSITIVE_INFINITY,
-    startLimitMs,
+    startByMs,
   }: TargetWishes,
 ): Promise<FrontendAdapter> {
   if (faults !== undefined) throw new UsageError("leave out --faults: the backends of this target are the kit's own");
@@ -202,7 +202,7 @@ async function started(
   };
   if (isTuned === true) tell('--tune has no effect: the intervals of this frontend are those in its fe.conf');
   const options = {
-    ...{ ...own, hasSharedData, without, endMs, startLimitMs, tell, onProgress: progress.show },
+    ...{ ...own, hasSharedData, without, endMs, startByMs, tell, onProgress: progress.show },
     ...(isProfileGiven === true ? { profile } : {}),
     ...(logFolder === undefined ? {} : { logFolder }),
     ...(onAnswer === undefined ? {} : { onAnswer }),

@@ -76,8 +76,8 @@ export interface TargetWishes {
   readonly terminal?: Terminal;
   /** When scenarios must be over, as `performance.now()` counts, so that such a target need not prepare another. */
   readonly endMs?: number;
-  /** How long a frontend may take to start. */
-  readonly startLimitMs?: number | undefined;
+  /** When the start of a frontend is given up, as `Date.now()` counts, which is the same in every thread. */
+  readonly startByMs?: number | undefined;
   /** Many scenarios will come, so many at a time if the user has said that. */
   readonly search?: { readonly jobs?: number | undefined };
   /** What will be replayed was found on a frontend in real time. */

@@ -30,7 +30,7 @@ export async function startAuditedFrontend(
       'a frontend with a real object store, or one that runs already, has no virtual clock',
     );
   const start = clock !== 'real' && isSteppable ? steppedIfPossible : inRealTime;
-  return withinLimit(options.startLimitMs, async (signal) => {
+  return withinLimit(options.startByMs && options.startByMs - Date.now(), async (signal) => {
     const launch = await launchFor(from, { ...options, clock: isSteppable ? clock : 'real' });
     return start(from, { ...launch, signal }, options, startAudit);
   });

@@ -51,8 +51,8 @@ export interface FrontendOptions extends ConfinementOptions {
   readonly password?: string;
   /** When the run must be over, as `performance.now()` counts. No new backend is waited for beyond that. */
   readonly endMs?: number;
-  /** A start that takes longer is given up. */
-  readonly startLimitMs?: number | undefined;
+  /** When a start is given up, as `Date.now()` counts. */
+  readonly startByMs?: number | undefined;
   /** Commands that will never be given. */
   readonly without?: readonly CommandKind[];
   /** Receives progress messages. */

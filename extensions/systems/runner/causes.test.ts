@@ -11,6 +11,17 @@ function slowed<Driver extends ReturnType<typeof forgetting>>(driver: Driver): D
   return { ...driver, write: (id: string) => pause().then(() => driver.write(id)) };
 }
 
+/** From some crash on, its reads have an id that nobody wrote. */
+function inventing(firstCrash: number, loses: (crashes: number) => boolean) {
+  let isInventing = false;
+  const store = forgetting((crashes) => {
+    isInventing = crashes >= firstCrash;
+    return loses(crashes);
+  });
+  const read = async () => [...(await store.read()), ...(isInventing ? ['ghost'] : [])];
+  return slowed({ ...store, read, readNode: read });
+}
+
 test('a scenario that is about another promise still shows a loss', async () => {
   const options = { scenarios: ['too many nodes crash'], shrinkExecutions: 0 };
   const lossy = await check(() => slowed(forgetting(() => true)), options);
@@ -29,23 +40,13 @@ test.each([{ properties: ['WQ-12'] }, { suites: ['quorum'], properties: ['WQ-6']
 );
 
 test('a lesser finding does not hide the loss that its scenario would have shown later', async () => {
-  const open = () => {
-    let crashes = 0;
-    const store = slowed(forgetting((count) => (crashes = count) === 3));
-    const read = async () => [...(await store.read()), ...(crashes > 0 ? ['ghost'] : [])];
-    return { ...store, read, readNode: read };
-  };
+  const open = () => inventing(1, (crashes) => crashes === 3);
   const result = await check(open, { scenarios: ['all nodes crash three times'], shrinkExecutions: 0 });
   expect(withVerdict('fail', result).toSorted()).toEqual(['DU-1', 'WQ-6']);
 });
 
 test('what such a further run has overlooked is not blamed on the next scenario', async () => {
-  const open = () => {
-    let crashes = 0;
-    const store = slowed(forgetting((count) => (crashes = count) < 0));
-    const read = async () => [...(await store.read()), ...(crashes > 1 ? ['ghost'] : [])];
-    return { ...store, read, readNode: read };
-  };
+  const open = () => inventing(2, () => false);
   const { summaries = [] } = await check(open, { scenarios: ['nodes crash'], shrinkExecutions: 0 });
   const runs = summaries.filter(({ purpose }) => purpose === 'search');
   const systemChanges = runs.flatMap(({ isFixed, file }, nth) => {

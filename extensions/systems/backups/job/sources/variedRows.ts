@@ -163,7 +163,7 @@ function differenceOf(wanted: Remembered, found: Item | undefined): Difference |
   if (lacking + added === 0) return undefined;
   if (type === 'sequence') return told('has another value');
   if (lacking === 0) return { ...told(`has ${counted(added, 'row')} that the source lacked`), sorts: ['deletions'] };
-  const text = wanted.texts?.[rows.findIndex((row) => row === lackingRows[0])];
+  const text = wanted.texts?.[rows.indexOf(lackingRows[0] ?? '')];
   const example = text === undefined ? '' : `, such as ${JSON.stringify(clip(text, LONGEST_EXAMPLE))}`;
   return told(`${added > 0 ? 'has other values in' : 'lacks'} ${lacking} of ${counted(rows.length, 'row')}${example}`);
 }
