@@ -81,3 +81,8 @@ test('after a bail, one lost write is one finding, whichever promises it breaks'
   const findings = findingsOf(result, { out: 'report', named: undefined, complete: true, date: new Date(0) });
   expect(newCauses(findings).map(({ length }) => length > 1)).toEqual([true]);
 });
+
+test('a write that awaits a free lock keeps its own waits, although a query begins in the same tick', async () => {
+  const { trace } = await run({ locks: true }, load('l1'), meanwhile(query, 0));
+  expect(racesIn(trace).flatMap(raceLines)).toContainEqual(expect.stringMatching(/step 2 (begins and )?waits 5 ms/));
+});

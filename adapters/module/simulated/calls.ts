@@ -1,4 +1,5 @@
 /** Begins commands while others still wait, and notes what happens until all have answered. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { timed, timingOf } from '../../../model/commands/timing.ts';
 import type { Command, Outcome, TimedCommand } from '../../../model/scenario.ts';
 import type { Happening } from '../../adapter.ts';
@@ -22,6 +23,12 @@ export interface Played {
   readonly happenings: readonly Happening[];
 }
 
+/**
+ * Which command the running code belongs to. Only this can tell commands apart that begin in one tick, and then await a promise before
+ * their first timer. It slows promises down, so it is on for no others.
+ */
+const caller = new AsyncLocalStorage<number>();
+
 /** Plays the first of the commands, and each further one that finds an earlier one still waiting when its turn comes. */
 export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<Played> {
   const { clock } = stage;
@@ -39,6 +46,7 @@ export async function play(stage: Stage, commands: readonly TimedCommand[]): Pro
   } finally {
     clock.keepsPlaces = false;
     clock.onSet = undefined;
+    caller.disable();
   }
 }
 
@@ -52,6 +60,7 @@ class Calls {
   readonly #owners = new Map<Timer, number>();
   /** The timers that were set in this turn, and whose owner is not known yet. */
   #fresh: Timer[] = [];
+  readonly #callers = new Map<Timer, number | undefined>();
   #begun = 0;
   /** How often the system has come to rest since the last command began. */
   #turns = 0;
@@ -68,6 +77,7 @@ class Calls {
 
   noteTimer(timer: Timer): void {
     this.#fresh.push(timer);
+    if (timer.origin !== undefined) this.#callers.set(timer, caller.getStore());
   }
 
   async beginDue(): Promise<void> {
@@ -122,7 +132,8 @@ class Calls {
       this.#waiting.delete(call);
       this.#note({ is: 'answers', call });
     };
-    const answer = this.#stage.apply(timed(command, {}), call);
+    const apply = () => this.#stage.apply(timed(command, {}), call);
+    const answer = this.#commands.some((each) => timingOf(each).overlap === 0) ? caller.run(call, apply) : apply();
     const failed = (error: unknown): void => {
       this.#thrown ??= { error };
     };
@@ -140,7 +151,8 @@ class Calls {
     const call = this.#waiting.has(woken) ? woken : ([...this.#waiting].find((each) => !withTimer.has(each)) ?? woken);
     for (const timer of timers) {
       this.#owners.set(timer, call);
-      if (this.#waiting.has(call) && timer.origin !== undefined) this.#noteWait(call, timer.delayMs, timer.origin);
+      const waiter = this.#callers.get(timer) ?? call;
+      if (this.#waiting.has(waiter) && timer.origin !== undefined) this.#noteWait(waiter, timer.delayMs, timer.origin);
     }
   }
 
