@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
+import { isWhole } from '../adapters/testing/effort.ts';
 import { builtProgram } from '../cli/testing/builtProgram.ts';
 import { resourcesWith } from '../extensions/systems/compose/testing/resources.ts';
 import { allowsFence, archiveJob } from '../extensions/systems/testing/jobFiles.ts';
@@ -71,7 +72,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')(
     const diskGigabytes = 5;
     const resources = () => Object.values(resourcesWith(diskGigabytes)).flat();
 
-    test.each(signals)('leaves nothing after %s', async (signal) => {
+    test.each(isWhole ? signals : (['SIGKILL'] as const))('leaves nothing after %s', async (signal) => {
       const before = resources();
       const environment = { PGPASSWORD: 'hunter22', PGHOST: 'db', PGUSER: 'postgres' };
       const backup = { service: 'job', run: 'pg_dump >/backups/dump', list: 'ls /backups', restore: RESTORE };

@@ -1,8 +1,8 @@
 /**
  * No output of the kit has a secret. Each kind of target gets a project with a marker in every place where users keep
  * secrets, and a program that prints all of them. The terminal and every file that the kit writes are then searched.
- * A compose file is started only on an engine of tools/compose/withEngine.sh that has the image postgres:15, and so
- * are containers.
+ * A compose file is started only on an engine of tools/compose/withEngine.sh that has the image postgres:15.
+ * Containers need its image debian:bookworm-slim.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -214,7 +214,7 @@ function canStartCluster(): boolean {
 
 function containersProject(plant: Plant): Project {
   const container = {
-    image: 'postgres:15',
+    image: 'debian:bookworm-slim',
     command: [
       'sh',
       '-c',
@@ -230,7 +230,7 @@ function containersProject(plant: Plant): Project {
     },
   };
   const cluster = {
-    frontend: { ...container, queryPort: 9030 },
+    frontend: { ...container, command: ['sleep', 'infinity'], queryPort: 9030 },
     backends: { ...container, count: 3, heartbeatPort: 9050 },
   };
   return {
