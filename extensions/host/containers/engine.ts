@@ -64,8 +64,7 @@ export class Engine {
    * would refuse a Dockerfile that the kit has put outside the context.
    */
   async #builderSettings(): Promise<NodeJS.ProcessEnv> {
-    const { Components = [] } = await this.docker.version();
-    const isPodman = Components.some(({ Name }) => Name.startsWith('Podman'));
+    const isPodman = 'BuildahVersion' in (await this.docker.info());
     return isPodman ? { DOCKER_BUILDKIT: '0' } : { BUILDX_BAKE_ENTITLEMENTS_FS: '0' };
   }
 
