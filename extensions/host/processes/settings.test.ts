@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { secretsOfProgram } from './settings.ts';
+import { secretsOfProgram, settingsIn } from './settings.ts';
 
 test.each([
   'connect("host=db user=app password=hunter22")',
@@ -20,3 +20,8 @@ test.each([
 ])('a program holds none in %s', (text) => {
   expect(secretsOfProgram('store.py', text)).toEqual([]);
 });
+
+test.each(['KEY="a # b" # why', "export KEY='a # b'  # why", '"KEY": "a # b", # why', 'KEY="a # b"'])(
+  'the value of %s is known without its quotes and its comment',
+  (line) => expect(settingsIn(line)).toEqual({ KEY: 'a # b' }),
+);

@@ -12,8 +12,9 @@ import { hideInOutput, namesPassword, noteSecrets } from './secrets.ts';
 type Variables = Readonly<Record<string, string>>;
 
 const most = { files: 200, words: 20_000, bytes: 256_000, lineLength: 8000 };
-/** A line such as `export NAME="value"`, `name = value` or `"name": "value",`. */
-const SETTING = /^[ \t]*(?:export +)?["']?([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"(.*)"|'(.*)'|(.*?)(?: +#.*)?),?[ \t\r]*$/gm;
+/** A line such as `export NAME="value"`, `name = value # why` or `"name": "value",`. */
+const SETTING =
+  /^[ \t]*(?:export +)?["']?([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"(.*?)"|'(.*?)'|(.*?)),?(?: +#.*)?[ \t\r]*$/gm;
 /** A single word, a number with its unit, or a path. */
 const PLAIN = /^([a-z]+|[A-Z]+|[\d.]+[A-Za-z]{0,3}|\.{0,2}\/[\w./-]*)$/;
 const OF_THE_SYSTEM = /^\/(proc|sys|dev|s?bin|lib\w*|usr\/(s?bin|lib\w*|share))\//;

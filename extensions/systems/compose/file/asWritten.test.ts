@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { projectOf } from '../testing/projects.ts';
@@ -8,14 +8,15 @@ import { forShell, valuesAsWritten } from './asWritten.ts';
 import { mapValues, type Service } from './project.ts';
 import { proposalFor } from './proposal.ts';
 import { referenceFlaws, withReferencesFilled } from './references.ts';
+import { noteSecretsOfVariables, withoutPasswords } from './secrets.ts';
 
 const variable = (name: string): string => `$\{${name}}`;
 
 /** The proposal for services that are written in one way, and that Compose has resolved to the other. */
-function proposed(written: object, resolved: Readonly<Record<string, Service>>, dotEnv: string) {
+function proposed(written: object, resolved: Readonly<Record<string, Service>>, dotEnv: string, top = {}) {
   const folder = tempFolder();
   const path = join(folder, 'compose.yaml');
-  writeFileSync(path, stringify({ services: written }));
+  writeFileSync(path, stringify({ services: written, ...top }));
   writeFileSync(join(folder, '.env'), dotEnv);
   const project = projectOf(resolved);
   const { block, switchover } = proposalFor(
@@ -68,6 +69,13 @@ test.each<[string, Record<string, Service>]>([
     'a stanza',
     { db: owned, backup: job({ PGBACKREST_STANZA: 'hidden' }, { command: ['sh', '-c', 'pgbackrest backup'] }) },
   ],
+  [
+    'days under any name',
+    {
+      db: owned,
+      backup: job({ AGE: '377' }, { command: ['sh', '-c', 'pg_dump -h db >/backups/a.sql; find -mtime +$AGE -delete'] }),
+    },
+  ],
   ['a replica set', { a: inSet, b: inSet }],
 ])('no value of an env_file is written, and the kit finds each again: %s', (_, services) => {
   const written = mapValues(services, () => ({ env_file: 'own.env' }));
@@ -82,10 +90,67 @@ test.each<[string, Record<string, Service>]>([
   );
 });
 
-test('a reference to a variable that its service lacks is refused, and other braces stay', () => {
-  const project = { ...projectOf({ db }), 'x-tabletproof': { user: '{{db.env.GONE}}', write: '{{a.env.B}} {{.Id}}' } };
-  expect(referenceFlaws(project)).toMatchObject([{ pointer: '/x-tabletproof/user', found: 'db has no variable GONE' }]);
+test('a reference to what the project lacks is refused, and other braces stay', () => {
+  const block = { user: '{{db.env.GONE}}', password: '{{bd.env.B}}', write: '{{ a.env.B }} {{.Config.env.A}}' };
+  const project = { ...projectOf({ db }), 'x-tabletproof': block };
+  expect(referenceFlaws(project)).toMatchObject([
+    { pointer: '/x-tabletproof/user', found: 'db has no variable GONE' },
+    { pointer: '/x-tabletproof/password', found: 'a reference to bd, which is no service' },
+  ]);
   expect(withReferencesFilled(project)).toEqual(project);
+});
+
+test.each([
+  ['another variable', '$NAME', `START=hid\nNAME=${variable('START')}den`, '$NAME'],
+  ['a comment after quotes', '$NAME', 'export NAME="hidden" # why', '$NAME'],
+  [
+    'a variable as its default',
+    variable(`NONE:-${variable('NAME')}`),
+    'NAME=hidden',
+    variable(`NONE:-${variable('NAME')}`),
+  ],
+  ['an alternative', variable('ON:+$NAME'), 'ON=1\nNAME=hidden', '{{db.env.POSTGRES_DB}}'],
+])('a variable is kept although it has %s', (_, POSTGRES_DB, dotEnv, form) => {
+  const { block } = proposed({ db: { environment: { POSTGRES_DB } } }, { db: owned, backup: job({}) }, dotEnv);
+  expect(parse(block)['x-tabletproof'].backup.restore).toContain(`-d '${form}'`);
+});
+
+test('a block does not depend on a shell that only happens to agree with an env_file', () => {
+  vi.stubEnv('POSTGRES_DB', 'hidden');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const blockFor = (service: object) => proposed({ db: service }, { db: owned, backup: job({}) }, '').block;
+  expect(blockFor({ env_file: 'own.env' })).not.toContain(variable('POSTGRES_DB'));
+  expect(blockFor({ environment: ['POSTGRES_DB'] })).toContain(variable('POSTGRES_DB'));
+});
+
+test('a variable does not stand in for a word that only equals its value', () => {
+  const services = { db, backup: job({ REPORT_FORMAT: 'f', SUPPORT_TOOL: 'psql' }) };
+  const { block } = proposed({ backup: { env_file: 'own.env' } }, services, '');
+  expect(block).toContain('-type f');
+  expect(block).toContain('psql -q');
+});
+
+test('a port keeps its variable also in a file that is included or extended', () => {
+  const file = join(tempFolder(), 'other.yaml');
+  writeFileSync(file, stringify({ services: { a: { command: 'valkey-server --port $A' } } }));
+  const a = { image: 'valkey/valkey', command: ['valkey-server', '--port', '6391'] };
+  const b = { image: 'valkey/valkey', command: ['valkey-server', '--replicaof', 'a', '6391'] };
+  for (const { switchover } of [
+    proposed({}, { a, b }, 'A=6391', { include: [file] }),
+    proposed({}, { a, b }, 'A=6391', { include: [{ path: [file] }] }),
+    proposed({ a: { extends: { file, service: 'a' } } }, { a, b }, 'A=6391'),
+  ])
+    expect(switchover).toContain('valkey-cli -p $A failover');
+});
+
+test('logs show no value of an env_file or of .env, whatever its name', () => {
+  const folder = tempFolder();
+  writeFileSync(join(folder, '.env'), 'SEAT="north-by-west" # of the office');
+  const project = projectOf({ db: { environment: { LICENCE: 'horse-and-cart', MODE: 'read-mostly' } } });
+  noteSecretsOfVariables(folder, ['environment: { MODE: read-mostly }'], project);
+  expect(withoutPasswords('north-by-west horse-and-cart read-mostly')).toBe(
+    `${variable('SEAT')} ${variable('LICENCE')} read-mostly`,
+  );
 });
 
 test('a switchover keeps the variable of a port', () => {

@@ -1,13 +1,11 @@
 /** Tells a proposal how the user's files write what it repeats, so that it keeps their variables and not their values. */
 
-import { join } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
 import { isSecretName } from '../../../../reports/redactor.ts';
-import { settingsIn } from '../../../host/processes/settings.ts';
-import { settingsAt } from './mounted.ts';
+import { BRACED, dotEnvIn, interpolated, type Lookup, replaceVariables } from './interpolation.ts';
 import type { ComposeFiles } from './read.ts';
 import { referenceTo, referredValue } from './references.ts';
-import { type Launch, unresolvedFiles, writtenLaunches, writtenVariable } from './written.ts';
+import { type Launch, unresolvedFiles, writtenLaunches, writtenServices, writtenVariable } from './written.ts';
 
 /** A value that the files take from a variable. */
 export interface Source {
@@ -28,20 +26,11 @@ export interface AsWritten {
   readonly sources?: readonly Source[];
 }
 
-type Variables = Readonly<Record<string, string | undefined>>;
-
-/** The groups are the name in braces, the sign before its default, that default, and the name without braces. */
-const VARIABLE = /\$\{(\w+)(?:(:?[-?])([^{}]*))?\}|\$([A-Za-z_]\w*)/g;
-const WORD = /(?:[\w./-]|\$\{[^{}]*\}|\$\w+)+/g;
+const WORD = new RegExp(String.raw`(?:[\w./-]|${BRACED}|\$\w+)+`, 'g');
+/** As in `${A:+b}`. No step for a shell could insist on the right value for that. */
+const ALTERNATIVE = /\$\{\w+:?\+/;
 /** Published ports and the like say nothing of what the container holds. */
 const KEYS = ['command', 'entrypoint', 'environment', 'working_dir', 'tmpfs'];
-
-function resolved(word: string, variables: Variables): string {
-  return word.replace(VARIABLE, (_, braced?: string, sign?: string, fallback?: string, bare?: string) => {
-    const value = variables[braced ?? bare ?? ''];
-    return (sign === ':-' && !value) || (sign === '-' && value === undefined) ? (fallback ?? '') : (value ?? '');
-  });
-}
 
 /** The texts within a value of YAML, each after its key. */
 function textsIn(value: unknown, key = ''): readonly string[] {
@@ -49,13 +38,13 @@ function textsIn(value: unknown, key = ''): readonly string[] {
   return [`${key} ${[value ?? []].flat().join(' ')}`];
 }
 
-function sourcesWithin(value: unknown, variables: Variables, service?: string): readonly Source[] {
+function sourcesWithin(value: unknown, lookUp: Lookup, service?: string): readonly Source[] {
   return textsIn(value).flatMap((text) => {
     const words = text.replaceAll('$$', ' ').match(WORD) ?? [];
     return words.flatMap((written, nth) => {
       const names = `${words[nth - 1]} ${written}`;
-      const isSource = written.includes('$') && !isSecretName(names);
-      return isSource ? { value: resolved(written, variables), service, names, written } : [];
+      const isSource = written.includes('$') && !ALTERNATIVE.test(written) && !isSecretName(names);
+      return isSource ? { value: interpolated(written, lookUp), service, names, written } : [];
     });
   });
 }
@@ -71,16 +60,27 @@ function targetsOf(service: unknown): readonly unknown[] {
   return Array.isArray(volumes) ? volumes.map((each) => (isObject(each) ? each.target : targetIn(String(each)))) : [];
 }
 
-/** The values that a service gets from an `env_file`, from a file that a variable names, or by a name alone. */
-function sourcesOutside(files: ComposeFiles, variables: Variables): readonly Source[] {
+/** Whether a service lists a variable without a value, and so takes it over from the shell. */
+function takesOver(service: unknown, name: string): boolean {
+  const variables: unknown = Object(service).environment;
+  return Array.isArray(variables) ? variables.includes(name) : Object(variables)[name] === null;
+}
+
+/** The values of the variables of each service that its files do not spell out, as those of an `env_file`. */
+function sourcesOutside(files: ComposeFiles, dotEnv: ReadonlyMap<string, string>): readonly Source[] {
   const project = files.allProfiles ?? files.project;
   return Object.entries(project.services).flatMap(([service, { environment = {} }]) => {
     const given = Object.keys(environment);
     const ofVariables = given.flatMap((key): Source | readonly Source[] => {
       const name = key.replace(/_FILE$/, '');
       const value = referredValue(project, service, name);
-      if (!value || isSecretName(name) || writtenVariable(files, service, name) !== undefined) return [];
-      const written = variables[name] === value ? `\${${name}}` : undefined;
+      const own = writtenVariable(files, service, name);
+      if (!value || isSecretName(name) || (own !== undefined && !own.includes('$'))) return [];
+      // Today's shell may have the same value as an `env_file` by chance, and the next one would lack it.
+      const isGiven =
+        dotEnv.get(name) === value ||
+        writtenServices(files).some(([of, each]) => of === service && takesOver(each, name));
+      const written = isGiven && (process.env[name] ?? dotEnv.get(name)) === value ? `\${${name}}` : undefined;
       return { value, service, names: name, written, reference: referenceTo(service, name) };
     });
     const database = referredValue(project, service);
@@ -96,17 +96,15 @@ function sourcesOutside(files: ComposeFiles, variables: Variables): readonly Sou
 
 /** All values that the files take from variables, except for secrets. */
 export function sourcesIn(files: ComposeFiles): readonly Source[] {
-  const variables = { ...settingsIn(settingsAt(join(files.folder, '.env')).join('\n')), ...process.env };
-  const within = unresolvedFiles(files).flatMap((file) => [
-    ...Object.entries(isObject(file.services) ? file.services : {}).flatMap(([name, service]) =>
-      [
-        ...KEYS.map((key) => ({ [key]: Object(service)[key] })),
-        ...targetsOf(service).map((path) => ({ path })),
-      ].flatMap((part) => sourcesWithin(part, variables, name)),
+  const dotEnv = dotEnvIn(files.folder);
+  const lookUp: Lookup = (name) => process.env[name] ?? dotEnv.get(name);
+  const ofServices = writtenServices(files).flatMap(([name, service]) =>
+    [...KEYS.map((key) => ({ [key]: Object(service)[key] })), ...targetsOf(service).map((path) => ({ path }))].flatMap(
+      (part) => sourcesWithin(part, lookUp, name),
     ),
-    ...sourcesWithin(file['x-tabletproof'], variables),
-  ]);
-  return [...within, ...sourcesOutside(files, variables)];
+  );
+  const ofBlocks = unresolvedFiles(files).flatMap((file) => sourcesWithin(file['x-tabletproof'], lookUp));
+  return [...ofServices, ...ofBlocks, ...sourcesOutside(files, dotEnv)];
 }
 
 /** Those of these services, in their order, and then those of the block. */
@@ -133,22 +131,37 @@ export const formInBlock: typeof writtenForm = (sources, value, meaning, service
   writtenForm(sources, value, meaning, services) ??
   fitting(sources, meaning, services).find((each) => each.value === value)?.reference;
 
-/** Guessed commands repeat ports, folders, endings of files, and the names of groups and of files of settings. */
-const REPEATED = /port|dir|path|folder|suffix|master|monitor|repl\w*set|stanza|patroni|conf/i;
+/**
+ * Guessed commands repeat ports, paths, endings of files, and the names of groups. The value must look the part, or
+ * `REPORT_FORMAT=f` would take the place of the `f` in `find -type f`.
+ */
+const REPEATED: readonly (readonly [name: RegExp, value: RegExp])[] = [
+  [/port/i, /^\d{2,5}$/],
+  [/dir|path|folder|conf|patroni|suffix/i, /[./]/],
+  [/master|monitor|repl\w*set|stanza|patroni/i, /^(?!(\d|true|false)$)/],
+];
+
+function isRepeated({ names, value }: Source): boolean {
+  return REPEATED.some(([ofName, ofValue]) => ofName.test(names) && ofValue.test(value));
+}
+
+/** Matches the names of any source. */
+const ANY = /(?:)/;
 
 /**
  * A guessed command, in which each value that comes from a variable has given way to that variable.
  * @param services the one in which the command runs, and then the others that it may name.
  */
 export function withVariables(command: string, services: readonly string[], written?: AsWritten): string {
-  const values = fitting(written?.sources, REPEATED, services).flatMap(({ value }) => value || []);
+  const sources = written?.sources?.filter(isRepeated);
+  const values = fitting(sources, ANY, services).flatMap(({ value }) => value || []);
   if (values.length === 0) return command;
   const anyValue = values.map((value) => value.replace(/[^\w]/g, '\\$&')).join('|');
   const word = new RegExp(String.raw`(?<![\w$./{-])(?:${anyValue})(?![\w.}-])`, 'g');
   return command.replace(word, (value, position: number) => {
     if (services.includes(value)) return value;
     const hosts = services.filter((name) => command.slice(0, position).endsWith(`${name}:`));
-    return formInBlock(written?.sources, value, REPEATED, [...hosts, ...services]) ?? value;
+    return formInBlock(sources, value, ANY, [...hosts, ...services]) ?? value;
   });
 }
 
@@ -160,8 +173,11 @@ export const DATA_FOLDER = /data|dir|path|tmpfs/i;
  * and a default might name another folder than Compose does, so the word fails without them.
  */
 export function forShell(written: string): { readonly word: string; readonly variables: readonly string[] } {
-  const variables = [...written.matchAll(VARIABLE)].map(([, braced, , , bare]) => braced ?? bare ?? '');
-  const text = written.replace(VARIABLE, (_, braced?: string, ...rest) => `\${${braced ?? rest[2]}:?}`);
+  const variables: string[] = [];
+  const text = replaceVariables(written, ({ name }) => {
+    variables.push(name);
+    return `\${${name}:?}`;
+  });
   return { word: `"${text}"`, variables };
 }
 

@@ -188,7 +188,9 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
   const { run, script } = published ? { run: published, script: '' } : runOf(project, job, written?.launchOf(job.name));
   const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
   const days = keepDaysOf(job, script);
-  const keepDays = days && (formInBlock(written?.sources, String(days), /DAYS|PRUNE|mtime/i, [job.name]) ?? days);
+  const ofScript = /-mtime\s+"?\+"?\$\{?(\w+)/.exec(script)?.slice(1) ?? [];
+  const namesDays = new RegExp(['DAYS', 'mtime', ...ofScript].join('|'), 'i');
+  const keepDays = days && (formInBlock(written?.sources, String(days), namesDays, [job.name]) ?? days);
   const guessed = (command: string) => withVariables(forCompose(command), [job.name, site.node.name], written);
   const guess = (command: string, meaning: string) =>
     [command, command === '' ? `fill this in: it ${meaning}` : `it ${meaning}`] as const;

@@ -105,6 +105,13 @@ export async function readComposeFiles(target: string): Promise<ComposeFiles> {
 
 /** The same for exactly these files. */
 export async function readMerged(paths: readonly string[]): Promise<ComposeFiles> {
+  const files = await readWithProfiles(paths);
+  const flaws = referenceFlaws(files.allProfiles ?? files.project);
+  if (flaws.length > 0) throw errorOf(files, flaws);
+  return files;
+}
+
+async function readWithProfiles(paths: readonly string[]): Promise<ComposeFiles> {
   const files = await readWith(paths, []);
   if (!paths.some((path) => /^\s+profiles:/m.test(readTextFile(path)))) return files;
   // A backup service is often under a profile, since only a scheduler starts it.
@@ -115,7 +122,9 @@ export async function readMerged(paths: readonly string[]): Promise<ComposeFiles
   return {
     ...files,
     allProfiles: all,
-    ...(isUnderProfile && { project: { ...all, services: without(all.services, others) } }),
+    project: isUnderProfile
+      ? { ...all, services: without(all.services, others) }
+      : withReferencesFilled(files.project, all),
   };
 }
 
@@ -134,7 +143,7 @@ async function readWith(paths: readonly string[], options: readonly string[]): P
   const unset = unsetVariables(warnings);
   const rewordings = [...new Set(paths)].map((path) => rewordingsIn(readTextFile(path), checked.value, unset));
   const files = { paths, folder, project: withReferencesFilled(checked.value), notes: notesOnUnset(unset) };
-  const flaws = [...rewordings.flatMap((each) => each.flaws), ...referenceFlaws(checked.value)];
+  const flaws = rewordings.flatMap((each) => each.flaws);
   if (flaws.length > 0) throw errorOf(files, flaws);
   const doubts = rewordings.flatMap((each) => each.warnings);
   const told = doubts.map(({ pointer, found, expected }) => `${placeOf(files, pointer)}: ${found}; write ${expected}.`);

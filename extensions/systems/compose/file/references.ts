@@ -11,7 +11,7 @@ import { leavesOfBlock } from './rewordings.ts';
 import { viewOf } from './view.ts';
 
 /** The groups are the service and its variable. */
-const REFERENCE = /\{\{([\w.-]+?)\.(?:env\.(\w+)|database)\}\}/g;
+const REFERENCE = /\{\{(\w[\w.-]*?)\.(?:env\.(\w+)|database)\}\}/g;
 
 /** @param variable without it, the database that the variables of the service name, perhaps in a list or a URL. */
 export function referenceTo(service: string, variable?: string): string {
@@ -31,23 +31,26 @@ export function mapTexts(value: unknown, change: (text: string) => string): unkn
   return isObject(value) ? mapValues(value, (member) => mapTexts(member, change)) : value;
 }
 
-/** Braces that name no service may belong to a template in a command, and stay. */
-export function withReferencesFilled(project: Project): Project {
+/** @param all has the services, also those of other profiles. A reference to what they lack stays as it is. */
+export function withReferencesFilled(project: Project, all = project): Project {
   const block = project['x-tabletproof'];
   if (block === undefined) return project;
   const filled = (text: string): string =>
     text.replace(REFERENCE, (whole, service: string, variable?: string) => {
-      return referredValue(project, service, variable) ?? whole;
+      return referredValue(all, service, variable) ?? whole;
     });
   return { ...project, 'x-tabletproof': mapTexts(block, filled) };
 }
 
-/** The references to something that a service of the project lacks. */
+/** The references to a service or a variable that the project lacks. */
 export function referenceFlaws(project: Project): readonly Flaw[] {
   return leavesOfBlock(project).flatMap(([pointer, value]) =>
     [...String(value).matchAll(REFERENCE)].flatMap(([, service = '', variable]) => {
-      if (!Object.hasOwn(project.services, service) || referredValue(project, service, variable) !== undefined)
-        return [];
+      if (!Object.hasOwn(project.services, service)) {
+        const expected = 'the name of a service, or spaces inside the braces of a template that is your own';
+        return { pointer, found: `a reference to ${service}, which is no service`, expected };
+      }
+      if (referredValue(project, service, variable) !== undefined) return [];
       const found = variable === undefined ? `${service} names no database` : `${service} has no variable ${variable}`;
       return { pointer, found, expected: `it in the environment or the env_file of ${service}` };
     }),

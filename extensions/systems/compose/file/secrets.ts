@@ -1,9 +1,9 @@
 /** Finds the passwords of a compose file and of the files that it mounts, and keeps them out of what the kit quotes. */
-import { join } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
 import { isPassword, passwordsInCommand } from '../../../host/processes/passwords.ts';
 import { hideInOutput, namesPassword, noteSecrets, redactOutput, secret } from '../../../host/processes/secrets.ts';
-import { noteSettings, noteVariables, settingsIn } from '../../../host/processes/settings.ts';
+import { noteSettings, noteVariables } from '../../../host/processes/settings.ts';
+import { dotEnvIn } from './interpolation.ts';
 import { buildTexts, contentOf, mountedText, settingsAt } from './mounted.ts';
 import { commandsIn, mapValues, type Project, type Service, wordsOf } from './project.ts';
 
@@ -48,13 +48,20 @@ function withoutServiceNames(variables: Readonly<Record<string, string>>, { serv
 
 /**
  * Compose puts the variables of its environment and of the file `.env` into commands, where no name marks them.
+ * What a service gets from an `env_file` is kept apart for the same reason.
  * @param texts of the compose files.
  */
 export function noteSecretsOfVariables(folder: string, texts: readonly string[], project: Project): void {
   const names = texts.flatMap((text) => [...text.matchAll(INTERPOLATION)].flatMap(([, name]) => name ?? []));
   const ofShell = Object.fromEntries(names.map((name) => [name, process.env[name] ?? '']));
+  const words = new Set(texts.flatMap((text) => text.match(/[\w.]+/g) ?? []));
+  const ofEnvFiles = Object.values(project.services).map(({ environment = {} }) =>
+    Object.fromEntries(
+      Object.entries(environment).flatMap(([name, value]) => (value && !words.has(name) ? [[name, value]] : [])),
+    ),
+  );
   noteSecrets();
-  for (const variables of [settingsIn(settingsAt(join(folder, '.env')).join('\n')), ofShell])
+  for (const variables of [Object.fromEntries(dotEnvIn(folder)), ofShell, ...ofEnvFiles])
     noteSettings(withoutServiceNames(variables, project));
 }
 

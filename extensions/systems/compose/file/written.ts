@@ -1,6 +1,7 @@
 /** Reads the commands of services as their files write them, with their variables unresolved. Those may hold passwords. */
 
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { readTextFile } from '../../../../fixtures/fileForm.ts';
 import { checkOf } from '../../../../fixtures/schemas.ts';
@@ -51,12 +52,57 @@ type Unresolved = Readonly<Record<string, unknown>>;
 /** Each variable of each service is looked up in these. */
 const parsed = new WeakMap<ComposeFiles, readonly Unresolved[]>();
 
+const gathered = new WeakMap<ComposeFiles, readonly WrittenService[]>();
+
+function read(path: string): unknown {
+  return parse(readTextFile(path), { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+}
+
 /** The files as they are written, each on its own. */
 export function unresolvedFiles(files: ComposeFiles): readonly Unresolved[] {
-  const read = (path: string): unknown =>
-    parse(readTextFile(path), { merge: true, logLevel: 'silent', maxAliasCount: -1 });
   const all = parsed.get(files) ?? files.paths.map(read).filter(isObject);
   parsed.set(files, all);
+  return all;
+}
+
+/** A file, and the folder to which its paths refer. */
+interface Place {
+  readonly file: unknown;
+  readonly folder: string;
+}
+
+type WrittenService = readonly [name: string, service: unknown];
+
+/** A file that is remote, or whose name has a variable, is passed over. */
+function placesNamed(name: unknown, { folder }: Place): readonly Place[] {
+  const path = resolve(folder, String(name));
+  return typeof name === 'string' && existsSync(path) ? [{ file: read(path), folder: dirname(path) }] : [];
+}
+
+/** A service, and those that it extends. Compose has already refused files in which that goes round in a circle. */
+function withExtended(name: string, place: Place): readonly unknown[] {
+  const service: unknown = Object(place.file).services?.[name];
+  const base: unknown = Object(service).extends;
+  const { file, service: baseName } = isObject(base) ? base : { file: undefined, service: base };
+  if (typeof baseName !== 'string') return [service];
+  const places = file === undefined ? [place] : placesNamed(file, place);
+  return [service, ...places.flatMap((each) => withExtended(baseName, each))];
+}
+
+function servicesAt(place: Place): readonly WrittenService[] {
+  const { services, include } = isObject(place.file) ? place.file : { services: undefined, include: undefined };
+  const own = Object.keys(isObject(services) ? services : {}).flatMap((name) =>
+    withExtended(name, place).map((service): WrittenService => [name, service]),
+  );
+  const included = [include].flat().flatMap((each: unknown) => (isObject(each) ? each.path : each));
+  return [...own, ...included.flatMap((name) => placesNamed(name, place)).flatMap(servicesAt)];
+}
+
+/** Each part of each service as it is written, also where `include` or `extends` brings it in. */
+export function writtenServices(files: ComposeFiles): readonly WrittenService[] {
+  const all =
+    gathered.get(files) ?? unresolvedFiles(files).flatMap((file) => servicesAt({ file, folder: files.folder }));
+  gathered.set(files, all);
   return all;
 }
 
