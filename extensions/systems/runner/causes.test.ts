@@ -2,6 +2,7 @@
 import os from 'node:os';
 import { expect, test } from 'vitest';
 import { WRITES_LOST } from '../../../reports/cases/incidents.ts';
+import { memoryCluster } from '../testing/memoryCluster.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { check, withVerdict } from '../testing/verdicts.ts';
 
@@ -75,6 +76,28 @@ test('with bail, a plain loss is told long before a write could be given up for 
   expect(findings).toMatchObject([{ failure: { kind: 'acknowledged write lost' } }]);
   const [, waited] = /waited ([\d.]+) s/.exec(findings[0]?.failure.message ?? '') ?? [];
   expect(Number(waited)).toBeLessThan(3);
+});
+
+test('with bail, a node that was not given its time is not said to have lost writes', async () => {
+  const open = () => {
+    const store = memoryCluster();
+    const completeFromMs = new Map<string, number>();
+    let staleReads = 0;
+    return {
+      ...store,
+      async start(node: string) {
+        completeFromMs.set(node, performance.now() + 6000);
+        await store.start(node);
+      },
+      read: async () => [...(await store.read())].slice(completeFromMs.size > 0 && ++staleReads === 1 ? 1 : 0),
+      async readNode(node: string) {
+        const ids = [...((await store.readNode?.(node)) ?? [])];
+        return performance.now() < (completeFromMs.get(node) ?? 0) ? ids.slice(1) : ids;
+      },
+    };
+  };
+  const { findings } = await check(open, { scenarios: ['crash-followers-in-turn'], bail: true, shrinkExecutions: 0 });
+  expect(findings.map(({ failure }) => failure.kind)).toEqual(['stale read']);
 });
 
 test('where reads may lag, writes count as lost only once they have had their time', async () => {

@@ -114,9 +114,13 @@ class Convergence {
     return [{ property: 'CL-4', kind: 'copies differ', message, lines, isLate: !this.#isFinal(copies, wait) }];
   }
 
-  /** A scenario of the table that has lost writes does not give the nodes all their time. A node that has fallen silent since its last answer may have changed. */
+  /**
+   * A scenario that has lost writes does not give the nodes all their time, if it fills a row of the table or runs under
+   * `--bail`. A node that has fallen silent since its last answer may have changed.
+   */
   #isFinal(copies: readonly Copy[], wait: Wait): boolean {
-    const wasCutShort = this.#rounds.isUnderWay && this.#rounds.hasLost && !wait.isLate;
+    const hasLost = (this.#rounds.isUnderWay && this.#rounds.hasLost) || this.#data.gap !== undefined;
+    const wasCutShort = hasLost && !wait.isLate;
     const freshMs = durations.waits.freshReadMs(this.context.header.settleMs);
     return wait.for === 'contents' && !wasCutShort && copies.every(({ atMs }) => wait.atMs - atMs < freshMs);
   }
