@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { caseVerdict } from '../../../engine/search/index.ts';
 import type { Backups, SourceFault } from '../backups/driver.ts';
+import type { MachineFaults } from '../stores/driver/store.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { checkHistory, type SystemOptions, searchSystem } from './checkSystem.ts';
@@ -31,9 +32,9 @@ function service(ignoresErrors: boolean): Backups {
   };
 }
 
-async function searched(ignoresErrors: boolean, options: SystemOptions) {
+async function searched(ignoresErrors: boolean, options: SystemOptions, faults: Partial<MachineFaults> = {}) {
   const out = tempFolder();
-  const open = Object.assign(() => ({ ...forgetting(() => false), hasBackup: true }), {
+  const open = Object.assign(() => ({ ...forgetting(() => false), ...faults, hasBackup: true }), {
     backups: async () => () => service(ignoresErrors),
   });
   const { target, result } = await inFakeTime(() => searchSystem(open, { ...options, out }));
@@ -80,4 +81,11 @@ test('a part of a title selects from every part that has it', async () => {
     expect.arrayContaining(['a backup is taken under load, and the disk is lost', 'all nodes crash under load']),
   );
   await expect(searched(false, { scenarios: ['database is down', 'no such'] })).rejects.toThrow('"no such"');
+});
+
+test('a part of a title selects from the store alone if this backup lacks the scenario that it would fit', async () => {
+  const cutPower = async () => 'it took effect';
+  const { goals, histories } = await searched(false, { scenarios: ['power'], timeLimitMs: 5000 }, { cutPower });
+  expect(goals.map(({ name }) => name)).toContain('all nodes lose power under load');
+  expect((await checkHistory(histories)).interrupted?.message ?? '').not.toContain('those of the backup');
 });

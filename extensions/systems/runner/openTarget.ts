@@ -42,6 +42,10 @@ async function madeRoom(part: SystemTarget): Promise<void> {
   if (part.lanes === 1) await part.finish();
 }
 
+function unlessNothingSelected(error: unknown): undefined {
+  if (!(error instanceof NothingSelected)) throw error;
+}
+
 /**
  * Opens a system, together with its backup job if it has one. Only the parts that the options select are opened.
  * @param cases those that will be replayed, if the target is opened for that.
@@ -65,21 +69,19 @@ export async function openTarget(
   const { firstSystems = 1 } = options;
   const openStore = () =>
     SystemTarget.open(open, { ...options, ...ofStore, files, firstSystems: Math.max(1, firstSystems - 1) });
-  const openJob = () => SystemTarget.open(openBackups, { ...forBackups, files });
-  const mayHaveNone =
-    ofStore.scenarios?.length && ofStore.scenarios.every((text) => ofBackups.scenarios?.includes(text));
-  if (!mayHaveNone) {
+  const openJob = (foundElsewhere?: readonly string[]) =>
+    SystemTarget.open(openBackups, { ...forBackups, files, foundElsewhere });
+  const forBoth = ofStore.scenarios?.filter((text) => ofBackups.scenarios?.includes(text)) ?? [];
+  if (forBoth.length === 0) {
     const job = openJob();
     return joined([firstSystems === 1 ? job.then(madeRoom).then(openStore) : openStore(), job]);
   }
 
-  // The histories of the backup say whether the run has a store too, so that must be known first.
-  const store = openStore();
-  try {
-    await store;
-  } catch (error) {
-    if (error instanceof NothingSelected) return SystemTarget.open(openBackups, forBackups);
-    throw error;
-  }
-  return joined([store, store.then(madeRoom).then(openJob)]);
+  // Either part may turn out to have none of these. The other then runs alone, since histories say whether a run is joint.
+  const store = await openStore().catch(unlessNothingSelected);
+  if (store === undefined) return SystemTarget.open(openBackups, forBackups);
+  const ofItsOwn = store.goals.flatMap(({ cases }) => cases.map(({ id = '', name }) => ({ id, name })));
+  const job = madeRoom(store).then(() => openJob(forBoth.filter((text) => namedBy(text, ofItsOwn).length > 0)));
+  const both = await joined([Promise.resolve(store), job]).catch(unlessNothingSelected);
+  return both ?? SystemTarget.open(open, { ...options, ...ofStore });
 }
