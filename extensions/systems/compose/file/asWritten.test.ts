@@ -73,7 +73,10 @@ test.each<[string, Record<string, Service>]>([
     'days under any name',
     {
       db: owned,
-      backup: job({ AGE: '377' }, { command: ['sh', '-c', 'pg_dump -h db >/backups/a.sql; find -mtime +$AGE -delete'] }),
+      backup: job(
+        { AGE: '377' },
+        { command: ['sh', '-c', 'pg_dump -h db >/backups/a.sql; find -mtime +$AGE -delete'] },
+      ),
     },
   ],
   ['a replica set', { a: inSet, b: inSet }],
