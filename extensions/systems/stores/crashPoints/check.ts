@@ -230,7 +230,13 @@ export const crashStates: Check<Store, never> = {
   fault: FAULT,
   properties: [
     { id: 'DK-1', subjects, title: 'a crash at any file operation takes no acknowledged write', isAboutLoss: true },
-    { id: 'DK-2', subjects, title: 'after a crash at any file operation, the store starts and serves' },
+    // A store that never opens again has lost everything, although no read can show it.
+    {
+      id: 'DK-2',
+      subjects,
+      title: 'after a crash at any file operation, the store starts and serves',
+      isAboutLoss: true,
+    },
     { id: 'DK-3', subjects, title: 'the store also starts if a page of unsynced data is lost, and later ones are not' },
     {
       id: 'DK-4',

@@ -217,4 +217,11 @@ describe.skipIf(await straceObstacle())('a library', () => {
     expect(verdict).not.toBe('conforms');
     expect(properties.filter((each) => each.verdict === 'pass')).toEqual([]);
   });
+
+  test('that never opens again after a kill does not pass for keeping its writes', async () => {
+    const open = storeOf({ ...locking(':'), read: `[ ! -e .lock ] || exit; ${LIST}` });
+    const options = { scenarios: ['crash-points-writes'], properties: ['DK-1'], bail: true, shrinkExecutions: 0 };
+    const { verdict, findings } = await checkSystem(open, options);
+    expect([verdict, findings[0]?.failure.property]).toEqual(['violates', 'DK-2']);
+  });
 });
