@@ -26,8 +26,8 @@ export function recordedAdapter(adapter: AsyncAdapter, write: Write): AsyncAdapt
       write({ run, topology, ...place });
       const broken = (broke: Broken): void => write({ broke, run });
       const session = await noting(broken, () => system.open(topology, commands, batch));
-      // On a virtual clock scenarios run one after the other, and tracking the context would slow every promise.
-      const sending = system.capabilities.has('virtualTime') ? session : sendingAs(run, session);
+      // A stepped system has no statements recorded, and tracking the context would slow each of its promises.
+      const sending = system.stepping === undefined ? sendingAs(run, session) : session;
       return recordedSession(session, sending, run, write);
     },
   });
