@@ -1,4 +1,4 @@
-import { wrapAnsi } from './bundled.ts';
+import { wrapAnsi } from './libraries/bundled.ts';
 
 /** How wide printed text may be. */
 export const COLUMNS = 80;

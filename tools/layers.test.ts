@@ -213,7 +213,7 @@ describe('no import goes round the linter', () => {
     [
       'computed specifiers',
       /(?<!\.)\bimport\s*\(\s*(?!')/,
-      ['fixtures/loadModule.ts', 'tools/examples.test.ts', 'tools/mechanical/instrument.ts'],
+      ['fixtures/loadModule.ts', 'tools/examples.test.ts', 'tools/loading.test.ts', 'tools/mechanical/instrument.ts'],
     ],
     ['require', /\brequire\s*\(/, []],
   ])('%s', (_what, form, allowed) => {

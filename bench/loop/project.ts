@@ -1,7 +1,8 @@
 /** Sets up a user's project in which a built clone is installed, with the starters that an earlier clone writes. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { makeFolders } from '../../adapters/folders.ts';
 import { thisClone } from '../usage.ts';
 
 /** Where the kit's program is, in a project. */
@@ -29,13 +30,13 @@ function withTimers(store) {
 /** The project has `conformance/quorum` as it is written, and `conformance/slots` with timers and a leak. */
 export function setUpProject(folder: string, installed: string, earlier: string): void {
   const packages = join(folder, 'node_modules');
-  mkdirSync(packages, { recursive: true });
+  makeFolders(join(packages, 'tabletproof'));
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }));
   for (const name of ['vitest', 'vite']) symlinkSync(join(installed, 'node_modules', name), join(packages, name));
   symlinkSync(join(thisClone, 'node_modules', '@sinonjs'), join(packages, '@sinonjs'));
   // These are copied, since vitest would translate a linked package like the project's own code.
   for (const name of ['dist', 'package.json'])
-    cpSync(join(installed, name), join(packages, 'tabletproof', name), { recursive: true });
+    execFileSync('cp', ['-R', join(installed, name), join(packages, 'tabletproof', name)]);
   for (const name of ['node_modules', 'fixtures', 'examples'])
     symlinkSync(join(installed, name), join(packages, 'tabletproof', name));
   for (const subject of ['quorum', 'slots'])

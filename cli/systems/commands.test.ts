@@ -166,7 +166,9 @@ test('scenarios are listed, and selected by a part of their names', { tags: 'lon
   expect(await certify(sound, '--scenario', 'Crash, idle')).toEqual(
     saying(0, 'other fixed scenarios (see --scenario)'),
   );
-  expect(await certify(sound, '--scenario', 'flood')).toEqual(saying(64, 'no fixed scenario has "flood" as its id or in its title'));
+  expect(await certify(sound, '--scenario', 'flood')).toEqual(
+    saying(64, 'no fixed scenario has "flood" as its id or in its title'),
+  );
 });
 
 test('a wrong export or subject is a usage error', async () => {

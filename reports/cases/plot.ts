@@ -1,8 +1,8 @@
 /** The latency and the outcome of each call, under the faults of each node. */
 
 import { type CallSeries, callOutcomes, type RunPlot } from '../../engine/search/index.ts';
-import { scaleLinear, scaleLog } from '../bundled.ts';
 import { type Content, html, type Markup, scrolling } from '../html/markup.ts';
+import { scaleLinear, scaleLog } from '../libraries/bundled.ts';
 import { clip } from '../text.ts';
 import { durationText } from './figures.ts';
 

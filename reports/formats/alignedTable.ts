@@ -1,5 +1,5 @@
 import { sumOf } from '../../model/util/lists.ts';
-import { wrapAnsi } from '../bundled.ts';
+import { wrapAnsi } from '../libraries/bundled.ts';
 import { plain } from '../text.ts';
 
 /** One column of a table on a terminal. A bare head is aligned to the left. */

@@ -1,4 +1,4 @@
-import { wrapAnsi } from '../bundled.ts';
+import { wrapAnsi } from '../libraries/bundled.ts';
 import { narrate } from '../narrate.ts';
 import { type Course, isCompared } from '../story/course.ts';
 import { timeText } from '../story/events.ts';

@@ -1,4 +1,4 @@
-import { curveStepAfter, line, scaleLinear } from '../bundled.ts';
+import { curveStepAfter, line, scaleLinear } from '../libraries/bundled.ts';
 import { html, type Markup } from './markup.ts';
 
 /** A value from a moment on. */

@@ -1,4 +1,4 @@
-import { wrapAnsi } from '../../../reports/bundled.ts';
+import { wrapAnsi } from '../../../reports/libraries/bundled.ts';
 import { type StackForm, stackLines } from '../../../reports/stacks.ts';
 import { plain } from '../../../reports/text.ts';
 import { type Entry, LONGEST_MESSAGE, OTHERS, otherLines } from './entries.ts';

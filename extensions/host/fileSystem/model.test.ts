@@ -80,6 +80,8 @@ test('a finding names the operation, the rule and the file system', () => {
   expect(explain(model, { after: 6, loss: { rule: 'all data' } })).toEqual({
     text: 'power lost after rename(t, f), before its data was synced',
     rule: 'XFS: a name may reach the disk before the data of its file',
+    ruleId: 'all data',
+    fileSystems: ['XFS'],
     operations: [
       'create(f)',
       'write(f, 0, o)',

@@ -57,7 +57,10 @@ test.for(layouts)('other titles change neither the order nor the choice of scena
   const store = storeOf(layout);
   const plain = fixedScenarios(store, []).map(({ tableRow: _, isOnRequest: _asked, ...goal }) => goal);
   const marks = (goals: typeof plain) =>
-    withTableRows(withOnRequest(goals, faults, store), [], store).map(({ tableRow, isOnRequest }) => [tableRow, isOnRequest]);
+    withTableRows(withOnRequest(goals, faults, store), [], store).map(({ tableRow, isOnRequest }) => [
+      tableRow,
+      isOnRequest,
+    ]);
   expect(marks(plain).flat()).toEqual(expect.arrayContaining([true, expect.any(Number)]));
   expect(marks(plain.map(reworded))).toEqual(marks(plain));
 });
