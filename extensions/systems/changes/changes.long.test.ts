@@ -65,6 +65,16 @@ configs:
   start: { content: "exec valkey-server --protected-mode no --save ''" }
 x-tabletproof: { client: redis, nodes: [db], settleMs: 5000 }`;
 
+/** Only an `env_file` names its folder, which no volume holds. */
+const WITH_ENV_FILE = `
+services:
+  db:
+    image: valkey/valkey:9
+    user: root
+    env_file: db.env
+    command: [sh, -c, 'mkdir -p $$DATA_DIR && exec valkey-server --protected-mode no --dir $$DATA_DIR --save ""']
+x-tabletproof: { client: redis, nodes: [db], data: "{{db.env.DATA_DIR}}", settleMs: 5000 }`;
+
 /** A compose file, and a report folder in which an earlier run has left its advice. */
 function project(text: string) {
   const folder = tempFolder();
@@ -72,6 +82,7 @@ function project(text: string) {
   const out = join(folder, 'report');
   const safer = join(out, 'safer.yaml');
   writeFileSync(file, text);
+  writeFileSync(join(folder, 'db.env'), 'DATA_DIR=/srv/outside');
   mkdirSync(out);
   writeFileSync(safer, 'services: {}\n');
   for (const [name, value] of Object.entries(VARIABLES)) vi.stubEnv(name, value);
@@ -121,6 +132,16 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE)('the advice for a compose fi
     const said = out.replace(/\s+/g, ' ');
     expect([code, said]).toEqual([1, expect.stringMatching(/Untried: set appendonly yes.*compose\.yaml:\d/)]);
     expect(said).not.toContain('unless-stopped');
+    expect(existsSync(safer)).toBe(false);
+  });
+
+  test('a change that would need a path from an env_file is only named, with the variable', async () => {
+    const { certify, out, safer } = project(WITH_ENV_FILE);
+    expect((await tabletproof([...certify, ...CRASH])).code).toBe(1);
+    const { changes } = JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'));
+    expect(changes.proposed).toMatchObject([{ isTried: false }]);
+    expect(changes.remarks).toContainEqual(expect.stringMatching(/first save \$\{DATA_DIR\} of db/));
+    expect(JSON.stringify(changes)).not.toContain('/srv/outside');
     expect(existsSync(safer)).toBe(false);
   });
 

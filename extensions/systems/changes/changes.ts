@@ -11,7 +11,13 @@ import { listed } from '../../../reports/outline/sentences.ts';
 import { placeOf } from '../compose/file/read.ts';
 import type { FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
-import { foldersInContainer, foldersInMemory, volumesForMemory, writtenFolder } from './containers.ts';
+import {
+  foldersInContainer,
+  foldersInMemory,
+  needsVolumeByHand,
+  volumesForMemory,
+  writtenFolder,
+} from './containers.ts';
 import { adviceOfRows, type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
 import { type Migration, migrationOf, needsSteps, stepsOf, undoingStepsOf } from './migration.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
@@ -195,7 +201,9 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
       weaknessesOf(harm, deployment).flatMap((weakness) => all.filter(({ against }) => against.includes(weakness))),
     ),
   ];
-  const mergeable = (harm: Harm) => proposalsFor(harm).filter((each) => isMergeable(site, each));
+  const canTry = (proposal: Proposal): boolean =>
+    isMergeable(site, proposal) && !nodesOf(proposal).some((node) => needsVolumeByHand(site, node));
+  const mergeable = (harm: Harm) => proposalsFor(harm).filter(canTry);
   const { outcome, trial, problem } = options.mayTry ? await tryOut(site, harms, mergeable, options) : NOT_TRIED;
 
   const open = harms.filter((harm) => !outcome.ended.includes(harm));
@@ -204,7 +212,7 @@ async function changesAt(site: Site, record: Searched, options: ChangeOptions): 
     // A trial that could not start leaves its change as untried as it was, and as much in need of its cautions.
     if (last !== undefined && last.problem.is !== 'refuted') return last.proposals;
     return proposalsFor(harm)
-      .filter((each) => last === undefined || !isMergeable(site, each))
+      .filter((each) => last === undefined || !canTry(each))
       .slice(0, 1);
   };
   const migration = migrationOf(site, problem === undefined ? outcome.accepted : []);

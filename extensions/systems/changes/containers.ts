@@ -1,14 +1,25 @@
 /** Proposes the changes that concern the containers, and not the servers in them: volumes for their data. */
 
 import { isForData, memoryFoldersOf, normalized } from '../compose/copy/dataFolders.ts';
-import { DATA_FOLDER, writtenForm } from '../compose/file/asWritten.ts';
+import { DATA_FOLDER, formForReader, writtenForm } from '../compose/file/asWritten.ts';
 import { escaped } from './launch.ts';
 import { nodesOf, type Proposal, serviceOf } from './saferFile.ts';
 import type { Site } from './site.ts';
 
 /** A data folder as the files write it. */
 export function writtenFolder({ sources }: Site, service: string, folder: string): string {
-  return writtenForm(sources, folder, DATA_FOLDER, [service]) ?? escaped(folder);
+  return formForReader(sources, folder, DATA_FOLDER, [service]) ?? escaped(folder);
+}
+
+/**
+ * Whether a node has data in no volume, at a path that only an `env_file` gives. A file could mount a volume there only
+ * by copying that value, and without the volume any change to the node would erase its data.
+ */
+export function needsVolumeByHand(site: Site, node: string): boolean {
+  return [...foldersInContainer(site, node), ...foldersInMemory(site, node)].some((folder) => {
+    const place = [site.sources, folder, DATA_FOLDER, [serviceOf(site, node)]] as const;
+    return formForReader(...place) !== writtenForm(...place);
+  });
 }
 
 /** An earlier change may have added a volume, and two folders must not share one. */

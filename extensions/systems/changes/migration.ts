@@ -8,7 +8,7 @@ import type { ChangeStep } from '../../../reports/cases/changes.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
 import { type NodeCommand, PORT_VARIABLE } from '../clients/settings/tuning.ts';
-import { forShell, writtenForm } from '../compose/file/asWritten.ts';
+import { formForReader, forShell } from '../compose/file/asWritten.ts';
 import { containersOf } from '../compose/file/block.ts';
 import { foldersInContainer, volumesNeededBy, writtenFolder } from './containers.ts';
 import { nodesOf, type Proposal, saferFile, serviceOf } from './saferFile.ts';
@@ -61,7 +61,7 @@ function stepOf(site: Site, { node, purpose, script, login, port }: NodeCommand)
   const containers = containersOf(site.cluster.files.project, service);
   const index = containers.length > 1 ? ['--index', String(containers.indexOf(node) + 1)] : [];
   const parts = Object.entries(login);
-  const written = port && writtenForm(site.sources, String(port), /port/i, [service]);
+  const written = port && formForReader(site.sources, String(port), /port/i, [service]);
   const { word = port, variables = [] } = written ? forShell(written) : {};
   const words = [
     compose('exec', ...index, ...parts.flatMap(([name]) => ['-e', name])),

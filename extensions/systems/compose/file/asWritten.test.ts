@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
 import { projectOf } from '../testing/projects.ts';
-import { forShell, valuesAsWritten } from './asWritten.ts';
+import { DATA_FOLDER, formForReader, forShell, valuesAsWritten, writtenForm } from './asWritten.ts';
 import { mapValues, type Service } from './project.ts';
 import { proposalFor } from './proposal.ts';
 import { referenceFlaws, withReferencesFilled } from './references.ts';
@@ -144,6 +144,26 @@ test('a port keeps its variable also in a file that is included or extended', ()
     proposed({ a: { extends: { file, service: 'a' } } }, { a, b }, 'A=6391'),
   ])
     expect(switchover).toContain('valkey-cli -p $A failover');
+});
+
+test('a port from the .env of an included project must be given again', () => {
+  const folder = tempFolder();
+  writeFileSync(join(folder, '.env'), 'A=6391');
+  writeFileSync(join(folder, 'other.yaml'), stringify({ services: { a: { command: 'valkey-server --port $A' } } }));
+  const a = { image: 'valkey/valkey', command: ['valkey-server', '--port', '6391'] };
+  const b = { image: 'valkey/valkey', command: ['valkey-server', '--replicaof', 'a', '6391'] };
+  const { switchover } = proposed({}, { a, b }, '', { include: [join(folder, 'other.yaml')] });
+  expect(switchover).toContain(`valkey-cli -p ${variable('A:?')} failover`);
+  expect(switchover).not.toContain('6391');
+});
+
+test('advice names the variable of an env_file in place of its value, and no compose file gets it', () => {
+  const folder = tempFolder();
+  const path = join(folder, 'compose.yaml');
+  writeFileSync(path, stringify({ services: { db: { env_file: 'db.env' } } }));
+  const { sources } = valuesAsWritten({ paths: [path], folder, project: projectOf({ db }), notes: [] });
+  expect(formForReader(sources, '/srv/pg', DATA_FOLDER, ['db'])).toBe(variable('PGDATA'));
+  expect(writtenForm(sources, '/srv/pg', DATA_FOLDER, ['db'])).toBeUndefined();
 });
 
 test('logs show no value of an env_file or of .env, whatever its name', () => {

@@ -94,15 +94,24 @@ function sourcesOutside(files: ComposeFiles, dotEnv: ReadonlyMap<string, string>
   });
 }
 
+/** An included project has a `.env` of its own, which other files do not see. There its variables must be given again. */
+function seenWith(lookUp: Lookup, source: Source): Source {
+  const { written = '', value } = source;
+  if (interpolated(written, lookUp) === value) return source;
+  return { ...source, written: replaceVariables(written, ({ name }) => `\${${name}:?}`) };
+}
+
 /** All values that the files take from variables, except for secrets. */
 export function sourcesIn(files: ComposeFiles): readonly Source[] {
   const dotEnv = dotEnvIn(files.folder);
   const lookUp: Lookup = (name) => process.env[name] ?? dotEnv.get(name);
-  const ofServices = writtenServices(files).flatMap(([name, service]) =>
-    [...KEYS.map((key) => ({ [key]: Object(service)[key] })), ...targetsOf(service).map((path) => ({ path }))].flatMap(
-      (part) => sourcesWithin(part, lookUp, name),
-    ),
-  );
+  const ofServices = writtenServices(files).flatMap(([name, service, folder]) => {
+    const ownDotEnv = folder === files.folder ? dotEnv : dotEnvIn(folder);
+    const ownLookUp: Lookup = (variable) => lookUp(variable) ?? ownDotEnv.get(variable);
+    const ofKeys = KEYS.map((key) => ({ [key]: Object(service)[key] }));
+    const parts = [...ofKeys, ...targetsOf(service).map((path) => ({ path }))];
+    return parts.flatMap((part) => sourcesWithin(part, ownLookUp, name)).map((each) => seenWith(lookUp, each));
+  });
   const ofBlocks = unresolvedFiles(files).flatMap((file) => sourcesWithin(file['x-tabletproof'], lookUp));
   return [...ofServices, ...ofBlocks, ...sourcesOutside(files, dotEnv)];
 }
@@ -125,6 +134,12 @@ export function writtenForm(
 ): string | undefined {
   return fitting(sources, meaning, services).find((each) => each.value === value && each.written)?.written;
 }
+
+/** The same for a reader, who can look up a variable that only an `env_file` sets. No compose file can use that one. */
+export const formForReader: typeof writtenForm = (sources, value, meaning, services) => {
+  const outside = fitting(sources, meaning, services).find((each) => each.value === value && each.reference);
+  return writtenForm(sources, value, meaning, services) ?? (outside && `\${${outside.names}}`);
+};
 
 /** The same for a block, which can also refer to a variable of a service. Undefined if the value is from none. */
 export const formInBlock: typeof writtenForm = (sources, value, meaning, services) =>

@@ -71,7 +71,8 @@ interface Place {
   readonly folder: string;
 }
 
-type WrittenService = readonly [name: string, service: unknown];
+/** The folder is that of its project, which differs for an included file. */
+type WrittenService = readonly [name: string, service: unknown, folder: string];
 
 /** A file that is remote, or whose name has a variable, is passed over. */
 function placesNamed(name: unknown, { folder }: Place): readonly Place[] {
@@ -92,7 +93,7 @@ function withExtended(name: string, place: Place): readonly unknown[] {
 function servicesAt(place: Place): readonly WrittenService[] {
   const { services, include } = isObject(place.file) ? place.file : { services: undefined, include: undefined };
   const own = Object.keys(isObject(services) ? services : {}).flatMap((name) =>
-    withExtended(name, place).map((service): WrittenService => [name, service]),
+    withExtended(name, place).map((service): WrittenService => [name, service, place.folder]),
   );
   const included = [include].flat().flatMap((each: unknown) => (isObject(each) ? each.path : each));
   return [...own, ...included.flatMap((name) => placesNamed(name, place)).flatMap(servicesAt)];
