@@ -16,8 +16,6 @@ export const durations = {
     withLargeData: (settleMs: number) => 10 * settleMs,
     /** A fault lasts until the job ends. Database drivers and scripts commonly try for up to a minute before they give up. */
     lastingFault: (settleMs: number) => 3 * settleMs,
-    /** A job that has waited a fault out once will do so again, so the same fault then ends early. */
-    knownWait: (settleMs: number) => settleMs / 6,
     /** A run may first wait for a lock to expire, and then needs its own time. So may a restore or a listing. */
     run: (commandMs: number) => 2 * commandMs,
     /** A new machine lists and restores all backups before the loss, after it, and again after `setup`. */

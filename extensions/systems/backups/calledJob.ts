@@ -227,8 +227,10 @@ export class CalledJob implements Job {
     const lasting = lastingFaults.find((each) => disturbance && each === faultNameOf(disturbance));
     const fault = lasting ?? (this.store.isFaulty ? 'denial' : undefined);
     if (fault === undefined) return (await this.#ends(requests, settleMs)) ? undefined : this.#relent(requests);
-    const ms = durations.backups.lastingFault(settleMs);
-    if (await this.#ends(requests, this.#waitedOut.has(fault) ? durations.backups.knownWait(settleMs) : ms)) return;
+    // A job that is still busy with large data is not waiting.
+    const ms = Math.max(durations.backups.lastingFault(settleMs), this.store.commandMs);
+    // One that has waited a fault out will mostly do so again, but may give up if it strikes at another request.
+    if (await this.#ends(requests, this.#waitedOut.has(fault) ? settleMs : ms)) return;
     this.#waitedOut.add(fault);
     observed.waitedOut.record(this.#run, Math.round(ms));
     // Files that came back beside a running job would be saved in part, through no flaw of the job.

@@ -43,7 +43,29 @@ test('a job that outlasts the fault is not accused, and has kept no promise by t
   expect(complaints(result)[0]).toMatch(/still waited .* `notPromised: \{unreachable: it waits\}`/);
 });
 
-test('the same holds for a source that cannot be given back during a run', async () => {
+test('a fault that the job has waited out once still lasts for `settleMs`, since it may give up elsewhere', async () => {
+  const lasted: number[] = [];
+  function open(): Backups {
+    const job = patient(Number.POSITIVE_INFINITY)();
+    let beganMs = 0;
+    return {
+      ...job,
+      faults: ['empty'],
+      async backup() {
+        beganMs = performance.now();
+        await job.backup?.();
+      },
+      async endFault() {
+        lasted.push(performance.now() - beganMs);
+        await job.endFault?.();
+      },
+    };
+  }
+  await check(open, { scenarios: ['source-empty'], shrinkExecutions: 0 });
+  expect(lasted.slice(0, 2).map((ms) => Math.round(ms / SETTLE_MS))).toEqual([3, 1]);
+});
+
+test('a job is not accused that waits for a source which cannot be given back during a run', async () => {
   const open = () => ({ ...patient(Number.POSITIVE_INFINITY)(), endFault: undefined });
   const result = await check(open, options);
   expect([result.verdict, result.findings]).toEqual(['unknown', []]);

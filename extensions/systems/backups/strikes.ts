@@ -25,7 +25,7 @@ export const lastingFaults: readonly FaultName[] = [
 /** Why a run shows nothing about failures, and how to see the job give up. */
 export function waitedOut(ms: number, fault?: FaultName): string {
   const forEver = fault ? `. If it never does, declare \`notPromised: {${fault}: it waits}\`` : '';
-  return `the job still waited when its fault had lasted ${seconds(ms)}, so nothing shows what it does when it gives up. If it gives up later, raise \`settleSeconds\` (\`settleMs\` outside a job file) to a third of that time${forEver}`;
+  return `the job still waited when its fault had lasted ${seconds(ms)}, so nothing shows what it does when it gives up. If it gives up later, raise \`settleSeconds\` (\`settleMs\` outside a job file) above a third of its timeout${forEver}`;
 }
 
 /** Whether the store has not carried a request out. S3 fails some changes with the status 200. */

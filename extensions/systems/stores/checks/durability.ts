@@ -11,7 +11,7 @@ import { lostIn } from '../state/copies.ts';
 import { Data, type Gap } from '../state/data.ts';
 import { type Copy, type Dataset, nameOf, someOf, type Write } from '../state/dataset.ts';
 import type { Fetch } from '../state/fetches.ts';
-import { isWithinBudget, type Loss, Losses } from '../state/losses.ts';
+import { hasCopiedEmptyDisk, isWithinBudget, type Loss, Losses } from '../state/losses.ts';
 import { Outages } from '../state/outages.ts';
 
 const property = 'DU-1';
@@ -90,7 +90,7 @@ function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], 
 
 /** How far the first loss that the budget does not allow goes beyond it, to be appended to a sentence. */
 function budgetText(losses: readonly Loss[]): string {
-  const { strike, spanMs = 0 } = losses.find((loss) => !isWithinBudget(loss)) ?? {};
+  const { strike, spanMs = 0 } = losses.find((loss) => !isWithinBudget(loss) && !hasCopiedEmptyDisk(loss)) ?? {};
   return strike
     ? `; the loss spans ${seconds(spanMs)}, and the budget for ${strike.fault} is ${seconds(strike.lostMs)}`
     : '';

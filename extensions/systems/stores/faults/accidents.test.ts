@@ -82,6 +82,12 @@ describe('a leader that comes back empty at once', () => {
     expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(/^at least \d/);
   });
 
+  test('is not excused by a budget that is longer than the store is old', async () => {
+    const open = () => ({ ...memoryCluster('empty leader stays in office'), budget: { lostMs: 60_000 } });
+    const result = await check(open, { scenarios: ['empty-disk-at-once'] });
+    expect(violations(result)).toMatchObject([{ property: 'DU-1', message: expect.not.stringContaining('budget') }]);
+  });
+
   test.each<Freedom[]>([['five nodes'], ['quorum of all'], ['slow start']])(
     'costs a sound cluster nothing: %s',
     async (...freedoms) => {

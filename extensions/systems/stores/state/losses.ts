@@ -10,6 +10,7 @@ import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
 import { allowanceFor, type Budget, MACHINE_LOSS } from '../driver/budget.ts';
 import { Data } from './data.ts';
 import type { Write } from './dataset.ts';
+import { EMPTY_DISK } from './emptiedLeader.ts';
 import { Outages } from './outages.ts';
 
 /** The methods by which faults begin. A fault is recorded only once its method has returned, which may be much later. */
@@ -51,9 +52,18 @@ export interface Loss {
   readonly spanMs: number;
 }
 
+/**
+ * Whether an empty disk has cost writes that all other nodes held. The empty state has then spread, and only the age of
+ * the store bounds the loss, so no budget covers it.
+ */
+export function hasCopiedEmptyDisk({ strike, writes }: Loss): boolean {
+  return strike?.fault === EMPTY_DISK && writes.some(({ dueMs }) => dueMs < strike.atMs);
+}
+
 /** Whether the budget allows a loss. */
-export function isWithinBudget({ strike, spanMs }: Loss): boolean {
-  return strike !== undefined && strike.lostMs > 0 && spanMs <= strike.lostMs;
+export function isWithinBudget(loss: Loss): boolean {
+  const { strike, spanMs } = loss;
+  return strike !== undefined && strike.lostMs > 0 && spanMs <= strike.lostMs && !hasCopiedEmptyDisk(loss);
 }
 
 /** Whether writes were being lost until the kit ended the fault, so that a longer fault may take more. */
