@@ -120,7 +120,8 @@ export class Encounter {
   }
 
   /** @param startMs how long the first process has taken to its first write. All waits grow with it on a busy machine. */
-  async #meet({ second: role, leaves, isKilled, phase }: Meeting, startMs: number): Promise<string> {
+  async #meet(meeting: Meeting, startMs: number): Promise<string> {
+    const { second: role, leaves, isKilled, phase, leastMs = 0 } = meeting;
     const first = this.#first;
     const second = this.#second;
     const patienceMs = durations.commands.besideMs(startMs);
@@ -130,6 +131,7 @@ export class Encounter {
     if (role !== 'successor') {
       const enough = role === 'reader' ? ENOUGH.reads : ENOUGH.writes;
       await this.#until(() => second.done >= enough || second.refused >= ENOUGH.refusals, patienceMs);
+      await this.#until(() => second.done === 0, leastMs);
       // The first may only now overwrite what the second has done.
       await this.#advance(first, patienceMs);
     }

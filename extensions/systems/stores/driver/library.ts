@@ -43,6 +43,8 @@ export interface Meeting {
   readonly isKilled: boolean;
   /** How much later it ends, in percent of the time that a start takes. */
   readonly phase: number;
+  /** If both work side by side, they do so for at least this long. */
+  readonly leastMs?: number;
 }
 
 /** Only the kit supplies these members. */

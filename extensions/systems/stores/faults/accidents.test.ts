@@ -64,6 +64,13 @@ describe('a second process', { tags: 'long' }, () => {
     expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
   });
 
+  test('works beside the first for longer than the budget, which could otherwise hide a missing lock', async () => {
+    const meetings: Meeting[] = [];
+    const runSecondProcess = async (meeting: Meeting) => `meeting ${meetings.push(meeting)}`;
+    await check(() => library('nothing', { budget: { crash: { lostMs: 3000 } }, runSecondProcess }), onlyThose);
+    expect(meetings.filter(({ leastMs = 0 }) => leastMs > 3000)).toMatchObject([{ second: 'writer', isKilled: false }]);
+  });
+
   test('is not started where one process is all that is promised, also not at random', async () => {
     const notPromised = { 'second-process': 'the manual allows one process' };
     expect((await check(() => library('a second process', { notPromised }), { runs: 3 })).verdict).toBe('conforms');

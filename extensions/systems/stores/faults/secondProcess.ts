@@ -6,16 +6,28 @@
 import * as fc from 'fast-check';
 import { between, flag, oneOf, optional } from '../../../../model/util/schema.ts';
 import { durations } from '../../../host/durations.ts';
+import { allowanceFor, type Budget } from '../driver/budget.ts';
 import { type Meeting, SECOND_PROCESS as name, secondRoles, sides } from '../driver/library.ts';
 import { stepsOf, survives } from '../goals/goals.ts';
 import { type StoreGoal, writers } from '../goals/shorthands.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
-function meetingOf({ second = 'writer', leaves = 'first', isKilled = false, phase = 0 }: Partial<Meeting>): Meeting {
+type Choices = Partial<Omit<Meeting, 'leastMs'>>;
+
+function meetingOf({ second = 'writer', leaves = 'first', isKilled = false, phase = 0 }: Choices): Meeting {
   return { second, leaves, isKilled, phase };
 }
 
-async function apply(step: FaultStep & Partial<Meeting>, cluster: Cluster): Promise<void> {
+/**
+ * Two writers without a lock lose what one of them has written beside the other. A short meeting would keep that within
+ * a budget, so one that ends without a kill outlasts it.
+ */
+function leastMsOf({ second, isKilled }: Meeting, budget: Budget | undefined): number {
+  const { lostMs = 0 } = allowanceFor(budget, name);
+  return lostMs > 0 && second === 'writer' && !isKilled ? durations.table.beyondMs(lostMs) : 0;
+}
+
+async function apply(step: FaultStep & Choices, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const { driver, run } = nodes;
   await cluster.settle();
@@ -23,20 +35,24 @@ async function apply(step: FaultStep & Partial<Meeting>, cluster: Cluster): Prom
   const meeting = meetingOf(step);
   nodes.begins({ fault: name, nodes: nodes.members, text: 'has a second process', effect: 'unreliable' });
   const request = { method: 'runSecondProcess', args: [meeting] };
-  const ms = durations.commands.encounterMs(run.settleMs);
-  const proof = await run.call(request, () => driver.runSecondProcess?.(meeting), ms);
-  nodes.proves(name, nodes.members, proof);
+  const leastMs = leastMsOf(meeting, driver.budget);
+  const ms = durations.commands.encounterMs(run.settleMs) + leastMs;
+  async function play(): Promise<void> {
+    const proof = await run.call(request, () => driver.runSecondProcess?.({ ...meeting, leastMs }), ms);
+    nodes.proves(name, nodes.members, proof);
+  }
+  await (leastMs > 0 ? cluster.load.paced(play) : play());
   nodes.ends(name, 'has one process again');
 }
 
-function describe(_: string, parameters: Partial<Meeting>): string {
+function describe(_: string, parameters: Choices): string {
   const { second, leaves, isKilled } = meetingOf(parameters);
   const ending = `${isKilled ? 'kill' : 'close'} the ${leaves}`;
   if (second === 'successor') return `${ending} process while another writer starts`;
   return `run a second process as a ${second}, and ${ending}`;
 }
 
-const action: Action<Partial<Meeting>> = {
+const action: Action<Choices> = {
   name,
   description:
     'Ends all faults, starts the load, runs two processes of a library at once, and ends one before the other.',
@@ -60,7 +76,7 @@ const action: Action<Partial<Meeting>> = {
   apply,
 };
 
-const meet = (parameters: Partial<Meeting>): FaultStep => stepsOf(name, parameters)('node1');
+const meet = (parameters: Choices): FaultStep => stepsOf(name, parameters)('node1');
 
 /** The scenarios without a kill come first, since they show a flaw by the mildest accident. */
 function goals(): readonly StoreGoal[] {
