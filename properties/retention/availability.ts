@@ -96,7 +96,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'SN-5',
     conclusive: true,
-    title: 'while automated snapshots are on, the folders of older snapshots and of failed jobs are deleted',
+    title: 'while automated snapshots are on, the folders of older snapshots are deleted',
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'only one snapshot is kept, so no older one stays in its place'),
     basisOfKinds: failedUploads,

@@ -6,6 +6,7 @@ import type { Property, Suite } from '../../properties/questions/index.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
 import { selectedAmong, suitesFor, suitesOf } from '../../properties/selection.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
+import { noteLines } from '../basis.ts';
 import type { Findings } from '../findings.ts';
 import { fixedScenarioForecast } from '../forecast.ts';
 import { additionsFor } from '../remedies.ts';
@@ -43,6 +44,8 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
           plain(issueLine(judged)),
           ...wouldCatchLines(result),
           ...subjectLines(result),
+          // The default reporter shows neither the annotations of a test that passes nor why one is skipped.
+          ...noteLines(result).map((line) => `note: ${line}`),
           ...additionsFor(result.properties),
         ].join('\n'),
       );
