@@ -3,3 +3,28 @@
 export const realSetTimeout = setTimeout;
 export const realSetImmediate = setImmediate;
 export const realNow = performance.now.bind(performance);
+
+/** Takes away the fakes that are in force, if any are, and gives the function that puts them back. */
+type Lift = () => (() => void) | undefined;
+
+let lift: Lift | undefined;
+
+/** The simulated clock, which is loaded only on demand, says how its fakes are taken away. */
+export function liftFakesBy(given: Lift): void {
+  lift = given;
+}
+
+export const liftFakes: Lift = () => lift?.();
+
+/**
+ * For what a real timer of the kit calls. It can come while the fakes are in force: when the user's code awaits real I/O, or has just
+ * been ended in an endless loop.
+ */
+export function onRealClock(work: () => void): void {
+  const putBack = liftFakes();
+  try {
+    work();
+  } finally {
+    putBack?.();
+  }
+}

@@ -1,3 +1,4 @@
+import { liftFakes } from '../adapters/realTime.ts';
 import { exits } from './exits.ts';
 
 /** A supervisor may send `SIGTERM` twice at once, so a second one does not end the cleaning up. This time does. */
@@ -22,6 +23,8 @@ export function onInterrupt(bye: () => Promise<void>): () => void {
   const exit = (): void => process.exit(exits.interrupted);
   let leaving: Promise<void> | undefined;
   const leave = (signal: NodeJS.Signals): void => {
+    // The signal may come while the user's code awaits real I/O, with its timers faked.
+    liftFakes();
     if (signal === 'SIGTERM') setTimeout(exit, GRACE_MS).unref();
     else if (leaving !== undefined) exit();
     hasSignal = true;

@@ -1,3 +1,4 @@
+import { onRealClock } from '../adapters/realTime.ts';
 import type { Progress } from '../engine/index.ts';
 import { counted, plain } from '../reports/text.ts';
 import { inert } from '../reports/wrapping.ts';
@@ -89,7 +90,7 @@ export class SearchProgress implements ProgressLine, Terminal {
 
   /** Keeps telling the state while the work goes on. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    const timer = setInterval(() => this.#tick(), 1_000);
+    const timer = setInterval(onRealClock, 1_000, () => this.#tick());
     try {
       return await work();
     } finally {
@@ -159,12 +160,13 @@ export async function announced<T>(terminal: Terminal, text: string, work: () =>
   const line = progressLine(terminal);
   let seconds = 0;
   line.show(text);
-  const timer = setInterval(() => {
+  const tick = (): void => {
     seconds += 1;
     const going = `${plain(text)}, for ${seconds} s now`;
     if (terminal.isTTY === true) line.show(going);
     else if (seconds === inPipe.firstSeconds || seconds % inPipe.everySeconds === 0) terminal.write(`${going}\n`);
-  }, 1_000);
+  };
+  const timer = setInterval(onRealClock, 1_000, tick);
   try {
     return await work();
   } finally {

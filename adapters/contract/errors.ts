@@ -36,7 +36,18 @@ export class UnreliableError extends TargetError {
 }
 
 /** The simulated clock knows that a call can never return, since nothing is left that could wake it. */
-export class NoAnswer extends Error {}
+export class NoAnswer extends Error {
+  /** Which call that is, such as `apply load`, if several may have been under way. */
+  readonly call: string | undefined;
+  /** Where it waits. */
+  readonly stacks: readonly Stack[];
+
+  constructor(why: string, call?: string, stacks: readonly Stack[] = []) {
+    super(why);
+    this.call = call;
+    this.stacks = stacks;
+  }
+}
 
 /**
  * The system's own code has thrown, has died, or does not return. During a command that is a finding, which the engine records.

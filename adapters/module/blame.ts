@@ -12,7 +12,7 @@ const callers = ['../module/', '../stdio/', '../observing/', '../sleeping.', '..
 
 /** @param call what the kit had asked for, such as `apply load`. */
 export function thrownBy(call: string, error: unknown): TargetError {
-  if (error instanceof NoAnswer) return unanswered(call, error.message);
+  if (error instanceof NoAnswer) return unanswered(error.call ?? call, error.message, error.stacks);
   return blamed(error, `the adapter's ${call} threw`);
 }
 
@@ -21,9 +21,8 @@ export function strayError(how: string, error: unknown): TargetError {
   return blamed(error, `the system had ${how}:`);
 }
 
-/** @param stack where the code was running, if it was. */
-export function unanswered(call: string, why: string, stack?: string): Breakdown {
-  const stacks = stacksOf('where it was running', framesOf(stack));
+/** @param stacks where the code was running, or where it waits. */
+export function unanswered(call: string, why: string, stacks: readonly Stack[]): Breakdown {
   return new Breakdown(`no answer to ${call}`, `the adapter's ${call} never answered: ${why}`, stacks);
 }
 
@@ -40,20 +39,25 @@ function blamed(error: unknown, introduction: string): TargetError {
   const own = frames.find((frame) => !isOfNode(frame) && !isOfKit(frame) && !frame.includes('node_modules'));
   const place = own ?? innermost;
   const kind = place === undefined ? error.name : `${error.name} in ${functionOf(place)}`;
-  return new Breakdown(kind, message, stacksOf(String(error), frames));
+  return new Breakdown(kind, message, stacksOf(String(error), ownFramesOf(error.stack)));
 }
 
 function framesOf(stack = ''): readonly string[] {
   return stack.split(/\n\s+at /).slice(1);
 }
 
-function stacksOf(title: string, frames: readonly string[]): readonly Stack[] {
-  const named = frames.filter((frame) => !isOfNode(frame));
+/** Nothing if there are no frames. */
+export function stacksOf(title: string, frames: readonly string[]): readonly Stack[] {
+  return frames.length === 0 ? [] : [{ title, frames }];
+}
+
+/** The part of a stack that lies in the user's code. */
+export function ownFramesOf(stack: string | undefined): readonly string[] {
+  const named = framesOf(stack).filter((frame) => !isOfNode(frame));
   const first = named.findIndex((frame) => !isOfKit(frame));
   // Whatever has called the kit is no part of the bug.
   const end = named.findIndex((frame, nth) => nth > first && isOfKit(frame));
-  const shown = first < 0 ? [] : named.slice(first, end < 0 ? undefined : end).map(withRelativePath);
-  return shown.length === 0 ? [] : [{ title, frames: shown }];
+  return first < 0 ? [] : named.slice(first, end < 0 ? undefined : end).map(withRelativePath);
 }
 
 /** Built-in functions such as `Array.map` have no file. */

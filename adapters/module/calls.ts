@@ -1,8 +1,9 @@
 /** Calls the user's code, and gives up on a call that does not return: at its own limit, or at the time limit of the run. */
 import { performance } from 'node:perf_hooks';
 import { TargetError } from '../adapter.ts';
-import { realNow, realSetTimeout } from '../realTime.ts';
-import { thrownBy, unanswered } from './blame.ts';
+import { liftFakes, realNow, realSetTimeout } from '../realTime.ts';
+import { ownFramesOf, stacksOf, thrownBy, unanswered } from './blame.ts';
+import { OpenWaits } from './openWaits.ts';
 import { beat, isEndingCode, startWatchdog, TICK_MS } from './watchdog.ts';
 
 const VARIABLE = 'TABLETPROOF_ANSWER_TIMEOUT_MS';
@@ -36,6 +37,8 @@ interface Pending extends Allowance {
   /** Such as `apply load`. */
   readonly name: string;
   readonly reject: (error: TargetError) => void;
+  /** Only if a call of this name has hung before. */
+  readonly waits?: OpenWaits | undefined;
   /** When a tick first saw it. Most calls return before that, and cost no look at the clock. */
   since?: Moment;
   /** Why the watchdog is ending it. */
@@ -49,12 +52,15 @@ let isTicking = false;
 export class Calls {
   #endMs = Number.POSITIVE_INFINITY;
   readonly #limitMs: number;
+  readonly #followsWaits: boolean;
   readonly #hung = new Set<string>();
   #slowestMs = 0;
   /** Ends the synchronous run that is under way. */
   #rejectRun: Pending['reject'] | undefined;
 
-  constructor(usualMs: number) {
+  /** @param followsWaits false for a simulated clock, which knows better where a command waits. */
+  constructor(usualMs: number, followsWaits: boolean) {
+    this.#followsWaits = followsWaits;
     const givenMs = Number(process.env[VARIABLE]);
     this.#limitMs = givenMs > 0 ? givenMs : usualMs;
   }
@@ -68,7 +74,8 @@ export class Calls {
   make<T>(name: string, call: () => T | Promise<T>, allowance?: Allowance): Promise<T> {
     startWatchdog(interrupt, rejectEnded);
     return new Promise((resolve, reject) => {
-      const made: Pending = { calls: this, name, reject, ...allowance };
+      const waits = this.#followsWaits && this.#hung.has(name) ? new OpenWaits() : undefined;
+      const made: Pending = { calls: this, name, reject, waits, ...allowance };
       pending.add(made);
       beat(true);
       keepTicking();
@@ -78,7 +85,7 @@ export class Calls {
       };
       // The code starts on a stack of its own, so that the watchdog can end it without ending its caller.
       Promise.resolve()
-        .then(call)
+        .then(waits === undefined ? call : () => waits.follow(call))
         .then(answered, (error: unknown) => giveUp(made, thrownBy(name, error)));
     });
   }
@@ -121,12 +128,14 @@ export class Calls {
   }
 
   /** Why a call is not waited for any longer; undefined while it is. */
-  overdue({ name, waitMs = 0, extraMs = 0 }: Pending, since: Moment, stack?: string): TargetError | undefined {
+  overdue({ name, waits, waitMs = 0, extraMs = 0 }: Pending, since: Moment, stack?: string): TargetError | undefined {
     const tookMs = spentSince(since) - waitMs;
     const shortMs = Math.min(this.#limitMs, Math.max(SHORT_SHARE * this.#limitMs, SLOWEST_FACTOR * this.#slowestMs));
     if (tookMs - extraMs >= (this.#hung.has(name) ? shortMs : this.#limitMs)) {
       this.#hung.add(name);
-      return unanswered(name, `the kit waits ${this.#limitMs / 1000} s (${VARIABLE} allows more)`, stack);
+      const running = stacksOf('where it was running', ownFramesOf(stack));
+      const stacks = running.length > 0 ? running : stacksOf('where it waits', waits?.frames() ?? []);
+      return unanswered(name, `the kit waits ${this.#limitMs / 1000} s (${VARIABLE} allows more)`, stacks);
     }
     if (realNow() < this.#endMs || tookMs < Math.max(shortMs, this.#limitMs / 10)) return undefined;
     const seconds = ((realNow() - since.wallMs) / 1000).toFixed(0);
@@ -178,6 +187,8 @@ function interrupt(stack: string | undefined): TargetError | undefined {
 }
 
 function rejectEnded(): void {
+  // The code that was ended has never given the real clock back.
+  liftFakes();
   for (const call of pending) if (call.ending !== undefined) giveUp(call, call.ending);
 }
 
@@ -188,6 +199,7 @@ function giveUp(call: Pending, error: TargetError): void {
 
 function forget(call: Pending): boolean {
   const wasPending = pending.delete(call);
+  if (wasPending) call.waits?.end();
   beat(pending.size > 0);
   return wasPending;
 }

@@ -18,6 +18,7 @@ import { type DeclaredConfig, declared } from '../stdio/declared.ts';
 import { Observer } from '../stdio/observing.ts';
 import type { WireShown } from '../stdio/wireTypes.ts';
 import type { PlainObservation, PlainShown } from './plainRows.ts';
+import { Patience } from './simulated/patience.ts';
 
 /** A cluster of a {@link PlainSystem}. */
 export interface PlainCluster<Shown extends WireShown = PlainObservation> {
@@ -67,6 +68,7 @@ export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Pr
   const checks = createChecks();
   const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
   const isSimulated = system.fakeTimers === true;
+  const patience = new Patience();
   return withSleep<AsyncAdapter>({
     mode: 'async',
     target: system.name,
@@ -79,7 +81,7 @@ export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Pr
     ...(system.config && { inForce: declared({ giveUp }, profile, system.config, system.name) }),
     open: async (topology, commands) =>
       isSimulated
-        ? simulatedSession(system, checks, topology, commands)
+        ? simulatedSession(system, checks, patience, topology, commands)
         : sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,
@@ -99,11 +101,13 @@ function sessionOf(cluster: PlainCluster<WireShown>, checks: Checks): AsyncSessi
 async function simulatedSession(
   system: PlainSystem<WireShown, unknown>,
   checks: Checks,
+  patience: Patience,
   ...opening: [topology: Topology, commands: readonly Command[] | undefined]
 ): Promise<AsyncSession> {
   const { openSimulated } = await import('./simulated/session.ts');
   return openSimulated(
     {
+      patience,
       open: (topology) => system.open(topology),
       outcomeOf: (command, answer) => outcomeOf(checks, command, answer),
       observer: () => observerOf(checks),

@@ -72,8 +72,9 @@ function syncAdapter(adapter: SyncAdapter): SyncAdapter {
 }
 
 /** A stepped system computes in a process of its own, for as long as a wait needs. */
-function callsOf({ capabilities, stepping }: Adapter): Calls {
-  return new Calls(capabilities.has('virtualTime') && stepping === undefined ? limitsMs.virtual : limitsMs.real);
+function callsOf({ capabilities, stepping, followsTiming }: Adapter): Calls {
+  const limitMs = capabilities.has('virtualTime') && stepping === undefined ? limitsMs.virtual : limitsMs.real;
+  return new Calls(limitMs, followsTiming !== true);
 }
 
 async function guarded(run: () => void, calls: Calls): Promise<void> {

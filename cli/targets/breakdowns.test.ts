@@ -87,7 +87,7 @@ describe('a system that breaks down', { tags: 'long' }, () => {
     const { status, said } = run(certify('module:system.mjs'), env);
     expect(status, said).toBe(exits.violates);
     expect(report().counterexamples).toMatchObject([{ property: 'EX-2', kind }]);
-    if (!flaw.includes('() => {}')) expect(said).toMatch(/at \S*(flawedQuery|later).* \(system\.mjs:9:\d+\)/);
+    expect(said).toMatch(/at \S*(flawedQuery|later).* \(system\.mjs:9:\d+\)/);
     expect(commandsIn(fixture)).toEqual(['createTable', 'load', 'query']);
     const replay = ['replay', fixture, '--target', 'module:system.mjs'];
     expect(run(replay, env).status).toBe(exits.violates);

@@ -2,13 +2,17 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { timed, timingOf } from '../../../model/commands/timing.ts';
 import type { Command, Outcome, TimedCommand } from '../../../model/scenario.ts';
-import type { Happening } from '../../adapter.ts';
+import { type Happening, NoAnswer } from '../../adapter.ts';
+import { stacksOf } from '../blame.ts';
+import { OpenWaits } from '../openWaits.ts';
 import type { SimulatedClock, Timer } from './clock.ts';
+import { type Patience, shortPatience } from './patience.ts';
 import { placeOf } from './places.ts';
 
 /** What the commands are sent to. */
 export interface Stage {
   readonly clock: SimulatedClock;
+  readonly patience: Patience;
   /** Begins the nth of the commands. */
   apply(command: Command, nth: number): Outcome | Promise<Outcome>;
   /** A copy of an answer, whose form is checked. */
@@ -31,19 +35,30 @@ const caller = new AsyncLocalStorage<number>();
 
 /** Plays the first of the commands, and each further one that finds an earlier one still waiting when its turn comes. */
 export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<Played> {
-  const { clock } = stage;
+  const { clock, patience } = stage;
+  const startMs = clock.nowMs;
+  let timers = 0;
   const calls = new Calls(stage, commands);
   clock.keepsPlaces = commands.length > 1;
   clock.onSet = (timer) => calls.noteTimer(timer);
   try {
     await calls.beginDue();
     const prepare = (timer: Timer): Promise<void> => calls.prepareFor(timer);
-    for await (const timer of clock.whileWaiting(() => calls.areWaiting(), prepare)) {
+    const span = () => patience.spanFor(calls.waiting());
+    for await (const timer of clock.whileWaiting(() => calls.areWaiting(), prepare, span)) {
+      timers += 1;
       await calls.endTurn(timer);
       await calls.beginDue();
     }
+    patience.noteAnswer({ ms: clock.nowMs - startMs, timers });
     return calls.result();
+  } catch (error) {
+    // With that many timers, the limit on the real time of a call may have come first.
+    const hasHung = error instanceof NoAnswer || (clock.isEnded && timers > shortPatience.timers);
+    if (hasHung) for (const command of calls.waiting()) patience.noteHang(command);
+    throw error instanceof NoAnswer ? calls.withPlaces(error) : error;
   } finally {
+    calls.end();
     clock.keepsPlaces = false;
     clock.onSet = undefined;
     caller.disable();
@@ -61,6 +76,8 @@ class Calls {
   /** The timers that were set in this turn, and whose owner is not known yet. */
   #fresh: Timer[] = [];
   readonly #callers = new Map<Timer, number | undefined>();
+  /** For the commands of a kind that has hung before. */
+  readonly #openWaits = new Map<number, OpenWaits>();
   #begun = 0;
   /** How often the system has come to rest since the last command began. */
   #turns = 0;
@@ -73,6 +90,23 @@ class Calls {
 
   areWaiting(): boolean {
     return this.#waiting.size > 0 && this.#thrown === undefined;
+  }
+
+  waiting(): readonly Command[] {
+    return this.#commands.filter((_, call) => this.#waiting.has(call));
+  }
+
+  /** The same error, which names the first command that waits, and the place of each as far as that is known. */
+  withPlaces({ message }: NoAnswer): NoAnswer {
+    const stacks = [...this.#waiting].flatMap((call) =>
+      stacksOf(`where ${this.#commands[call]?.do} waits`, this.#openWaits.get(call)?.frames() ?? []),
+    );
+    const [first] = this.waiting();
+    return new NoAnswer(message, first && `apply ${first.do}`, stacks);
+  }
+
+  end(): void {
+    for (const waits of this.#openWaits.values()) waits.end();
   }
 
   noteTimer(timer: Timer): void {
@@ -90,11 +124,13 @@ class Calls {
         this.#turns += 1;
       }
     }
+    // A look bears its time. Just before the next timer that would be later than the state is, and rule out the true order.
+    if (this.#commands.length > 1 && this.areWaiting()) await this.#stage.hasChanged();
   }
 
   /** A look costs time, so a command that is alone gets one only around the timers that are not its own. */
   async prepareFor(timer: Timer): Promise<void> {
-    if (this.#commands.length > 1 || !this.#owners.has(timer)) await this.#stage.hasChanged();
+    if (!this.#owners.has(timer)) await this.#stage.hasChanged();
   }
 
   /** @param timer what has woken the system; undefined for real I/O. */
@@ -132,7 +168,10 @@ class Calls {
       this.#waiting.delete(call);
       this.#note({ is: 'answers', call });
     };
-    const apply = () => this.#stage.apply(timed(command, {}), call);
+    const waits = this.#stage.patience.hasHung(command) ? new OpenWaits() : undefined;
+    if (waits !== undefined) this.#openWaits.set(call, waits);
+    const send = () => this.#stage.apply(timed(command, {}), call);
+    const apply = waits === undefined ? send : () => waits.follow(send);
     const answer = this.#commands.some((each) => timingOf(each).overlap === 0) ? caller.run(call, apply) : apply();
     const failed = (error: unknown): void => {
       this.#thrown ??= { error };

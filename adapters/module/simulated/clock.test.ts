@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { NoAnswer } from '../../adapter.ts';
+import { onRealClock, realSetImmediate } from '../../realTime.ts';
 import { SimulatedClock } from './clock.ts';
 import { passUntil } from './waits.ts';
 
@@ -45,6 +46,28 @@ test('a seed gives the same numbers and the same order of timers each time, and 
   expect(await drawn(1)).toEqual(await drawn(1));
   expect((await drawn(2)).order).not.toBe((await drawn(1)).order);
   expect((await drawn(2)).number).not.toBe((await drawn(1)).number);
+});
+
+test('a seed that comes twice in a scenario does not give the same numbers twice', async () => {
+  const numbers = await simulated(async (clock) =>
+    [1, 2, 1, 1].map((seed) => {
+      clock.shuffle(seed);
+      return Math.random();
+    }),
+  );
+  expect(new Set(numbers).size).toBe(4);
+});
+
+test("a timer of the kit reads the real clock while a call awaits real I/O, and leaves the call's clock in force", async () => {
+  const years: number[] = [];
+  const noteYear = (): void => void years.push(new Date().getUTCFullYear());
+  noteYear();
+  await simulated(async () => {
+    realSetImmediate(onRealClock, noteYear);
+    await readFile(new URL(import.meta.url));
+    noteYear();
+  });
+  expect(years).toEqual([years[0], years[0], 2024]);
 });
 
 test('a timer that is cleared or refreshed at the moment when it is due does not fire', async () => {
@@ -96,4 +119,17 @@ test('the clock stands still while a call reads a real file', async () => {
     return performance.now();
   });
   expect(tookMs).toBe(0);
+});
+
+test('a real timer that ends meanwhile does not hide that a call reads a file', async () => {
+  let hasFired = false;
+  setTimeout(() => {
+    hasFired = true;
+  }, 1);
+  const reading = simulated(async () => {
+    do await readFile(new URL(import.meta.url));
+    while (!hasFired);
+    return readFile(new URL(import.meta.url), 'utf8');
+  });
+  await expect(reading).resolves.toContain('hasFired');
 });

@@ -3,8 +3,9 @@ import type { Clock } from '@sinonjs/fake-timers';
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { NoAnswer, TargetError } from '../../adapter.ts';
-import { realNow, realSetImmediate, realSetTimeout } from '../../realTime.ts';
+import { liftFakesBy, realNow, realSetImmediate, realSetTimeout } from '../../realTime.ts';
 import { elapsedMs, newFakeClock, type Replacement, replace } from './globals.ts';
+import { fullPatience, type Span } from './patience.ts';
 
 /** A timer that the system has set. */
 export interface Timer {
@@ -23,10 +24,6 @@ interface Due {
   readonly call: () => void;
 }
 
-/** A call that has not answered after so much simulated time never will. */
-const PATIENCE_MS = 3_600_000;
-/** The same for a call that polls without pause. */
-const MOST_TIMERS_OF_A_CALL = 500_000;
 /** After so many timers the event loop gets a turn, so that a time limit can end the run. */
 const TIMERS_OF_A_TURN = 5_000;
 /** Code that polls by `setImmediate` would keep time from ever passing. After so many of those a millisecond is over. */
@@ -56,12 +53,23 @@ export class SimulatedClock {
   #due: Due[] = [];
   #order: (() => number) | undefined;
   #random = drawing(0);
+  /** For each seed, the numbers that it has not given yet. */
+  readonly #streams = new Map<number, () => number>();
   #restore: (() => void) | undefined;
   #fired = 0;
   #immediates = 0;
   #ticksAsked = 0;
-  #realWorkBefore = 0;
+  #realWorkBefore: readonly number[] = [];
   #isEnded = false;
+
+  static {
+    liftFakesBy(() => {
+      const clock = inForce;
+      if (clock === undefined) return undefined;
+      clock.#leave();
+      return () => clock.#takeOver();
+    });
+  }
 
   constructor() {
     const { clock, replacements } = newFakeClock();
@@ -80,9 +88,15 @@ export class SimulatedClock {
     return elapsedMs(this.#clock);
   }
 
+  get isEnded(): boolean {
+    return this.#isEnded;
+  }
+
   /** From now on this seed draws `Math.random`, and the order of timers that are due together. */
   shuffle(seed: number): void {
-    this.#random = drawing(seed);
+    // A seed that comes again goes on where it was, or the system's random ids would repeat.
+    this.#random = this.#streams.get(seed) ?? drawing(seed);
+    this.#streams.set(seed, this.#random);
     this.#order = drawing(-seed);
   }
 
@@ -132,13 +146,18 @@ export class SimulatedClock {
    *
    * @throws NoAnswer if it would wait for ever.
    */
-  async *whileWaiting(isWaiting: () => boolean, prepare?: Prepare): AsyncGenerator<Timer | undefined> {
-    const untilMs = this.nowMs + PATIENCE_MS;
+  async *whileWaiting(
+    isWaiting: () => boolean,
+    prepare?: Prepare,
+    patience = (): Span => fullPatience,
+  ): AsyncGenerator<Timer | undefined> {
+    const startMs = this.nowMs;
     for (let count = 0; isWaiting(); count += 1) {
       if (await this.#awaitRealWork(isWaiting)) yield undefined;
       else {
-        const timer = count < MOST_TIMERS_OF_A_CALL ? await this.fire(untilMs, prepare) : undefined;
-        if (timer === undefined) throw new NoAnswer(this.#whyNoAnswer());
+        const span = patience();
+        const timer = count < span.timers ? await this.fire(startMs + span.ms, prepare) : undefined;
+        if (timer === undefined) throw new NoAnswer(this.#whyNoAnswer(span));
         yield timer;
       }
     }
@@ -157,13 +176,19 @@ export class SimulatedClock {
     return answer;
   }
 
-  #whyNoAnswer(): string {
+  #whyNoAnswer(span: Span): string {
     if (this.#clock.countTimers() === 0) return 'it waits, and no timer is left that could wake it';
+    if (span.ms < fullPatience.ms || span.timers < fullPatience.timers)
+      return `it still waits after ${span.ms / 1000} s of simulated time, or after ${span.timers} timers; the first time, the kit waited longer`;
     return 'it still waits after an hour of simulated time, or after half a million timers';
   }
 
   async #enter(): Promise<void> {
     while (isAwaitingRealWork) await realPause();
+    this.#takeOver();
+  }
+
+  #takeOver(): void {
     // Code that was ended in an endless loop has never left.
     if (inForce !== undefined) inForce.#leave();
     inForce = this;
@@ -184,7 +209,8 @@ export class SimulatedClock {
 
   /** Whether the call had begun real I/O. Simulated time would outrun that, and make a hang or a timeout of it. */
   async #awaitRealWork(isWaiting: () => boolean): Promise<boolean> {
-    const isBusy = (): boolean => isWaiting() && !this.#isEnded && realWork() > this.#realWorkBefore;
+    const hasGrown = (count: number, kind: number): boolean => count > (this.#realWorkBefore[kind] ?? 0);
+    const isBusy = (): boolean => isWaiting() && !this.#isEnded && realWork().some(hasGrown);
     if (!isBusy()) return false;
     const endMs = realNow() + REAL_PATIENCE_MS;
     isAwaitingRealWork = true;
@@ -267,9 +293,13 @@ function drawing(seed: number): () => number {
   return () => uniformFloat64(generator);
 }
 
-/** How many requests, connections and real timers the process waits for. */
-function realWork(): number {
-  return process.getActiveResourcesInfo().filter((kind) => /Req|^Timeout|^TCP|^Process/.test(kind)).length;
+/** They are counted apart, or a timer of the test runner that ends would hide a request that the system has begun. */
+const kindsOfRealWork = [/Req/, /^Timeout/, /^TCP/, /^Process/];
+
+/** How many of each kind the process waits for. */
+function realWork(): readonly number[] {
+  const active = process.getActiveResourcesInfo();
+  return kindsOfRealWork.map((kind) => active.filter((name) => kind.test(name)).length);
 }
 
 export function eventLoopTurn(): Promise<void> {

@@ -1,11 +1,12 @@
 /** One scenario on a system whose clock is the kit's. */
 import { overlapsAt, timed, timingOf } from '../../../model/commands/timing.ts';
 import type { Advance, Command, Outcome, TimedCommand, Topology } from '../../../model/scenario.ts';
-import type { AsyncSession, Interleaving, Observation } from '../../adapter.ts';
+import { type AsyncSession, type Interleaving, NoAnswer, type Observation } from '../../adapter.ts';
 import { wholeOf } from '../../observing/parts.ts';
 import type { WireShown } from '../../stdio/wireTypes.ts';
 import { play } from './calls.ts';
 import { eventLoopTurn, SimulatedClock } from './clock.ts';
+import type { Patience } from './patience.ts';
 import { passChanges, passUntil } from './waits.ts';
 
 interface Cluster {
@@ -16,6 +17,7 @@ interface Cluster {
 
 /** The system, and what checks the form of its answers. */
 export interface Simulated {
+  readonly patience: Patience;
   open(topology: Topology): Cluster | Promise<Cluster>;
   outcomeOf(command: Command, answer: Outcome): Outcome;
   /** Gives a function that makes the observations of one scenario, each since the one before. */
@@ -24,6 +26,17 @@ export interface Simulated {
 
 /** For the place of each wait that is to end before a change: when that change comes. */
 type Foresight = ReadonlyMap<number, number>;
+
+interface Step {
+  readonly command: Command;
+  readonly choices: readonly number[];
+}
+
+interface Rehearsed {
+  /** When the change came that the last step has waited for. */
+  readonly changedMs?: number | undefined;
+  readonly error?: unknown;
+}
 
 const done: Outcome = { kind: 'done' };
 
@@ -41,24 +54,53 @@ export async function openSimulated(
   const foresight = new Map<number, number>();
   for (const [place, command] of commands.entries()) {
     if ((timingOf(command).offsetMs ?? 0) >= 0) continue;
-    const atMs = await rehearse(system, topology, commands.slice(0, place + 1), foresight);
+    const start = commands.slice(0, place + 1);
+    const steps = start.map((each) => ({ command: each, choices: [] }));
+    const { changedMs: atMs } = await rehearse(system, topology, start, foresight, steps);
     if (atMs !== undefined) foresight.set(place, atMs);
   }
-  return SimulatedSession.open(system, topology, commands, foresight);
+  const session = await SimulatedSession.open(system, topology, commands, foresight);
+  return withPlacesOfHangs(session, (steps) => rehearse(system, topology, commands, foresight, steps));
 }
 
-/** When the change comes that the last command waits for. What goes wrong on the way is left for the run itself to find. */
-async function rehearse(system: Simulated, topology: Topology, commands: readonly Command[], foresight: Foresight) {
+/** Where a command waits is followed only once its kind has hung. So the steps up to the first such hang are played again. */
+function withPlacesOfHangs(session: AsyncSession, again: (steps: readonly Step[]) => Promise<Rehearsed>): AsyncSession {
+  const steps: Step[] = [];
+  return {
+    apply: async (command, choices) => {
+      steps.push({ command, choices });
+      try {
+        return await session.apply(command, choices);
+      } catch (error) {
+        if (!(error instanceof NoAnswer) || error.call === undefined || error.stacks.length > 0) throw error;
+        const { error: repeated } = await again(steps);
+        const isSame = repeated instanceof NoAnswer && repeated.call === error.call;
+        throw isSame ? new NoAnswer(error.message, error.call, repeated.stacks) : error;
+      }
+    },
+    observe: () => session.observe(),
+    close: () => session.close(),
+  };
+}
+
+/** Plays the first steps of these commands on a cluster of its own. What goes wrong on the way is left for the run itself to find. */
+async function rehearse(
+  system: Simulated,
+  topology: Topology,
+  commands: readonly Command[],
+  foresight: Foresight,
+  steps: readonly Step[],
+): Promise<Rehearsed> {
   const listeners = process.listeners('unhandledRejection');
   const ignore = (): void => undefined;
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', ignore);
   let session: SimulatedSession | undefined;
   try {
     session = await SimulatedSession.open(system, topology, commands, foresight);
-    for (const command of commands) await session.apply(command, []);
-    return session.changedMs;
-  } catch {
-    return undefined;
+    for (const { command, choices } of steps) await session.apply(command, choices);
+    return { changedMs: session.changedMs };
+  } catch (error) {
+    return { error };
   } finally {
     await session?.close().catch(ignore);
     process.off('unhandledRejection', ignore);
@@ -162,7 +204,8 @@ class SimulatedSession implements AsyncSession {
       return latest !== earlier;
     };
     const apply = (command: Command, nth: number) => this.#cluster.apply(command, nth === 0 ? choices : []);
-    const stage = { clock: this.#clock, apply, checked: this.#system.outcomeOf, hasChanged };
+    const { patience, outcomeOf: checked } = this.#system;
+    const stage = { clock: this.#clock, patience, apply, checked, hasChanged };
     const { outcomes, happenings } = await play(stage, commands);
     const [first = done, ...others] = outcomes;
     this.#ahead = others;
