@@ -10,7 +10,7 @@ import { measuredOf } from './harm.ts';
 import { naming } from './names.ts';
 import { partingText } from './parting.ts';
 import type { Proof } from './proof.ts';
-import { raceLines, racesIn } from './races.ts';
+import { raceLines, racesIn, reachedIn } from './races.ts';
 import { harmText, notShrunk, type Story, topicOf } from './story.ts';
 import { withJoinedWaits } from './waits.ts';
 
@@ -89,9 +89,9 @@ function stepLines({ counterexample: { evidence, shrinkExecutions } }: Story): s
   );
   const skipped = shown[0]?.first ?? 0;
   const lines = shown.map(({ first, last, command }) => {
-    const outcome = evidence.trace[last]?.outcome;
-    const ending =
-      outcome === undefined || outcome.kind === 'done' ? '' : `: ${plain(named(narrateOutcome(outcome)), 160)}`;
+    const step = evidence.trace[last];
+    const result = step && (step.outcome.kind === 'done' ? reachedIn(step) : narrateOutcome(step.outcome));
+    const ending = result === undefined ? '' : `: ${plain(named(result), 160)}`;
     return `${first === last ? '' : `${first + 1}-`}${last + 1}. ${narrate(command)}${ending}`;
   });
   const notes = [

@@ -1,17 +1,19 @@
 import { expect, test } from 'vitest';
 import { memoryAdapter } from '../../adapters/memory.ts';
+import { plainAdapter } from '../../adapters/module/plainSystem.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
 import type { Build } from '../../adapters/testing/racy/build.ts';
+import { Rotation } from '../../adapters/testing/racy/snapshots.ts';
 import { executeScenario, runCampaign } from '../../engine/index.ts';
 import { testCampaign, testScenario } from '../../engine/testing/index.ts';
-import { crash, createTable, load, query } from '../../model/commands/script.ts';
+import { crash, createTable, load, query, snapshotsOff, wait } from '../../model/commands/script.ts';
 import { timed } from '../../model/commands/timing.ts';
 import { profiles } from '../../model/profile.ts';
 import type { Command } from '../../model/scenario.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { findingsOf, newCauses } from '../findings.ts';
-import { raceLines, racesIn, untriedRaceLines } from './races.ts';
+import { raceLines, racesIn, reachedIn, untriedRaceLines } from './races.ts';
 
 const profile = profiles['documented-3.4'];
 const properties = propertiesOf(['quorum']);
@@ -64,6 +66,28 @@ test('a crash after the replicas have stored a write excuses them, and one befor
     outcomes.push(trace[1]?.outcome.kind);
   }
   expect(outcomes).toEqual(['refused', 'loaded']);
+});
+
+test('what OFF has done at once is its doing, although it still waits when a later command answers', async () => {
+  class QuickOn extends Rotation {
+    override async apply(command: Command) {
+      const answer = super.apply(command);
+      return command.do === 'enableSnapshots' ? ({ kind: 'done' } as const) : answer;
+    }
+  }
+  const system = { name: 'mine', fakeTimers: true, capabilities: ['enableSnapshots', 'disableSnapshots'] } as const;
+  const adapter = plainAdapter({ ...system, open: (topology) => new QuickOn(topology, {}) }, profile);
+  const on = { do: 'enableSnapshots', volume: 'v1' } as const;
+  const volumes = [{ name: 'v1', location: 's3://bucket/v1' }];
+  const topology = { backends: [], sharedData: { volumes, frontends: ['fe1'], computeNodes: ['cn1'] } };
+  const commands: readonly Command[] = [on, timed(wait(2000), { change: 2 }), snapshotsOff, meanwhile(on), wait(2000)];
+  const scenario = testScenario(commands, { suite: 'retention', topology });
+  const { trace, failures } = await executeScenario(adapter, scenario, propertiesOf(['retention']), profile);
+  expect(trace.flatMap((step) => reachedIn(step) ?? [])).toEqual([
+    expect.stringMatching(/^by then, .*(FINISHED|folder)/),
+  ]);
+  expect(racesIn(trace).flatMap(raceLines)).toContain('at 0 ms, step 4 begins and answers');
+  expect(failures).toEqual([]);
 });
 
 test('only the systems of users are told how to try races', () => {

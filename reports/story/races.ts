@@ -20,6 +20,8 @@ export interface Race {
 
 /** A long timeline keeps its start and its end. */
 const MOST_EVENTS = 14;
+/** Of what a wait has changed, tasks and folders come last. */
+const CHANGES_SHOWN = 2;
 
 /** Says in how many scenarios commands overlapped; nothing if in none. */
 export function racePhrases({ races }: Pick<CampaignResult, 'races'>): readonly string[] {
@@ -46,6 +48,12 @@ export function racesIn(trace: readonly TraceStep[]): readonly Race[] {
       events: abridged(eventsOf(happenings, first)),
     };
   });
+}
+
+/** How far the system has come when a wait for one of its changes ends, since the number of that change tells nobody. */
+export function reachedIn({ command, changes }: TraceStep): string | undefined {
+  if (command.timing?.change === undefined || changes.length === 0) return undefined;
+  return `by then, ${changes.slice(-CHANGES_SHOWN).join('; ')}`;
 }
 
 /** A race as lines of text. */
