@@ -1,3 +1,4 @@
+import { GRAMMAR_PREFIX } from '../../../model/grammar/names.ts';
 import { getPartitionsMeta } from '../wire/messages/frontendService.ts';
 import type { PlanNode } from '../wire/messages/plans.ts';
 import * as Views from '../wire/messages/views.ts';
@@ -26,7 +27,7 @@ function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: read
     case 'tables':
       return life.call(Views.getTablesInfo, { rights: { user } });
     case 'tables_config':
-      return life.call(Views.getTablesConfig, { rights: { user } });
+      return tableConfigs(user, life);
     case 'cluster_snapshots':
       return life.call(Views.getSnapshots, {});
     case 'cluster_snapshot_jobs':
@@ -34,6 +35,22 @@ function ask({ name, user }: View, life: Caller): Promise<{ readonly rows?: read
     default:
       throw new NotOffered(`the view ${name.slice(0, 64)}`);
   }
+}
+
+/**
+ * One table whose foreign key has lost its parent makes the frontend fail this whole view. The random statements of the
+ * grammar make such tables, and the kit never reads theirs, so it then asks only for the other databases.
+ */
+async function tableConfigs(user: View['user'], life: Caller): Promise<{ readonly rows: readonly ViewCells[] }> {
+  const { rows: tables = [] } = await life.call(Views.getTablesInfo, { rights: { user } });
+  const all = [...new Set(tables.map(({ table_schema = '' }) => table_schema))];
+  const others = all.filter((name) => !name.startsWith(GRAMMAR_PREFIX));
+  const rows: ViewCells[] = [];
+  for (const databases of others.length < all.length ? others : [undefined]) {
+    const answer = await life.call(Views.getTablesConfig, { rights: { databases, user } });
+    rows.push(...(answer.rows ?? []));
+  }
+  return { rows };
 }
 
 async function partitions(user: View['user'], life: Caller): Promise<{ readonly rows: readonly ViewCells[] }> {

@@ -4,7 +4,7 @@ import { method } from '../thriftCalls.ts';
 
 /** The views that the kit reads of a cluster with shared data: FrontendService in `gensrc/thrift`. Fields are named as columns. */
 
-const rights = struct({ rights: needed(1, struct({ user: optional(4, opaque) })) });
+const rights = struct({ rights: needed(1, struct({ databases: optional(1, text), user: optional(4, opaque) })) });
 const table = { table_schema: optional(1, text), table_name: optional(2, text), properties: optional(11, text) };
 
 /** Asks for `information_schema.tables_config`. */
