@@ -2,7 +2,7 @@
 
 # Runs an installer, and once more if it stalls. Only installers are repeated: a check that hangs has found a bug.
 download() {
-  local seconds=${TABLETPROOF_CI_DOWNLOAD_SECONDS:-420} attempt code
+  local seconds=${TABLETPROOF_CI_DOWNLOAD_SECONDS:-900} attempt code
   for attempt in 1 2; do
     code=0
     timeout --foreground --kill-after 10 "$seconds" "$@" || code=$?

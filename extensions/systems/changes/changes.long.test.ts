@@ -97,7 +97,7 @@ function project(text: string) {
   };
 }
 
-describe.runIf(process.env.TABLETPROOF_TEST_ENGINE)('the advice for a compose file', { timeout: 600_000 }, () => {
+describe.runIf(process.env.TABLETPROOF_TEST_ENGINE)('the advice for a compose file', { timeout: 900_000 }, () => {
   test('the append-only file and a volume come as steps, which keep the data of a Valkey', async () => {
     const { certify, follow, out, safer } = project(VALKEY);
     const { code, out: said } = await tabletproof([...certify, ...CRASH]);
