@@ -74,7 +74,7 @@ test.concurrent.each([
 });
 
 test('a slow reader gets the whole output', async () => {
-  const script = `import { exitDespiteStrayHandles } from ${imported(inKit('dist/cli/strayHandles.js'))};
+  const script = `import { exitDespiteStrayHandles } from ${imported(inKit('dist/adapters/module/strayHandles.js'))};
     setInterval(() => {}, 100);
     process.stdout.write('x'.repeat(5e6));
     exitDespiteStrayHandles(3);`;

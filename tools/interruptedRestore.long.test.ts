@@ -31,11 +31,16 @@ function processesWith(part: 'cmdline' | 'environ', text: string): readonly stri
 }
 
 /** @param further what else the kit may have made. It must be something during the restore. */
-async function interrupt(file: object, signal: NodeJS.Signals, further: () => readonly string[]): Promise<void> {
+async function interrupt(
+  file: object,
+  scenario: string,
+  signal: NodeJS.Signals,
+  further: () => readonly string[],
+): Promise<void> {
   const folder = tempFolder();
   const temporary = tempFolder();
   writeFileSync(join(folder, 'target.yaml'), stringify(file));
-  const words = [builtProgram, 'certify', '--target', 'system:target.yaml', '--scenario', 'backup', '--jobs', '1'];
+  const words = [builtProgram, 'certify', '--target', 'system:target.yaml', '--scenario', scenario, '--jobs', '1'];
   const env = { ...process.env, TMPDIR: temporary, NODE_DISABLE_COMPILE_CACHE: '1' };
   const kit = spawn(process.execPath, words, { cwd: folder, env, stdio: 'ignore' });
   onTestFinished(() => void kit.kill('SIGKILL'));
@@ -61,7 +66,7 @@ describe.runIf(await allowsFence())('the restore of a job file', { timeout: 400_
     vi.stubEnv('PATH', `${process.env.PATH}:${mark}`);
     onTestFinished(() => void vi.unstubAllEnvs());
     const job = { ...archiveJob(), clock: 'moved', restore: RESTORE, settleSeconds: 300 };
-    await interrupt(job, signal, () => processesWith('environ', mark));
+    await interrupt(job, 'nights', signal, () => processesWith('environ', mark));
   });
 });
 
@@ -88,7 +93,7 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')(
         volumes: { data: {}, backups: {} },
         'x-tabletproof': { client: 'postgres', nodes: ['db'], diskGigabytes, backup },
       };
-      await interrupt(file, signal, () => resources().filter((each) => !before.includes(each)));
+      await interrupt(file, 'backup', signal, () => resources().filter((each) => !before.includes(each)));
     });
   },
 );
