@@ -32,10 +32,11 @@ const injections = faults
   .map(({ name, title, needs: [method = 'stop'] }) => ({ name, method, nemesis: title ? name : 'none' }));
 
 describe.each([
-  ['with a quorum', () => replicatedStore(design)],
-  ['without one', () => asPlain(replicatedStore(design))],
-])('a store %s', (_, open) => {
-  test.each(injections)('does not conform if $method does nothing', async ({ name, method, nemesis }) => {
+  ['with a quorum', () => replicatedStore(design), injections],
+  // Only a store that declares its replicas gets an empty disk.
+  ['without one', () => asPlain(replicatedStore(design)), injections.filter(({ name }) => name !== 'empty-disk')],
+])('a store %s', (_, open, offered) => {
+  test.each(offered)('does not conform if $method does nothing', async ({ name, method, nemesis }) => {
     const mutant = () => ({ ...open(), [method]: async () => {} });
     const { verdict, totals } = await check(mutant, { nemesis, bail: true, shrinkExecutions: 0 });
     // A store that cannot fill an empty disk gets no damaged file, and its certificate names none.
