@@ -204,7 +204,7 @@ test('random scenarios find and shrink what the fixed ones miss', { tags: 'long'
     };
     return { ...sound, freeze, stop, read: async () => (await sound.read()).slice(Number(wasHit)) };
   };
-  const [finding] = violations(await check(open, { runs: 15, properties: ['DU-1'] }));
+  const [finding] = violations(await check(open, { runs: 30, properties: ['DU-1'] }));
   expect(finding?.scenario.steps).toMatchObject([{ do: 'freeze' }, { do: expect.stringMatching(/stop|restart/) }]);
 });
 
