@@ -27,7 +27,9 @@ export function comparisonWith(version: number, all: readonly Difference[], excu
   const lost = all.filter(({ sorts }) => !sorts.some((sort) => excused.includes(sort)));
   const known = { version, ...(notRestored.length > 0 && { notRestored }) };
   if (lost.length === 0) return { restorable: true, ...known };
-  const eachSortFirst = [...new Set([...distinctBy(lost, ({ sorts }) => sorts.join()), ...lost])];
+  // After one example of each sort comes the ordinary data, which a second missing index must not crowd out.
+  const ordinary = lost.filter(({ sorts }) => sorts.length === 0);
+  const eachSortFirst = [...new Set([...distinctBy(lost, ({ sorts }) => sorts.join()), ...ordinary, ...lost])];
   const told = eachSortFirst
     .slice(0, MOST_TOLD)
     .map(({ text, sorts }) => (sorts.length > 0 ? `${text} (${sorts.join(', ')})` : text));
