@@ -1,4 +1,4 @@
-import { choose, isTelling, type Trial, trialsOn } from '../extensions/systems/testing/generated/choice.ts';
+import { choose, isTelling, type ScenarioTrial, trialsOn } from '../extensions/systems/testing/generated/choice.ts';
 import { stores } from '../extensions/systems/testing/generated/store.ts';
 import { sample } from '../properties/fastCheck.ts';
 
@@ -15,7 +15,7 @@ const [seed = 1, numRuns = 2400] = process.argv.slice(2).map(Number);
 const drawn = sample(stores, { seed, numRuns, unbiased: true });
 
 for (const lacksDiskFaults of [false, true]) {
-  const trials: (readonly Trial[])[] = [];
+  const trials: (readonly ScenarioTrial[])[] = [];
   for (const [nth, store] of drawn.entries())
     if (isTelling(store) && store.design.lacksDiskFaults === lacksDiskFaults)
       trials.push(await trialsOn(store, seed + nth + 1));

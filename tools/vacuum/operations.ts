@@ -10,7 +10,7 @@ export type Operation =
   | { readonly do: 'write'; readonly id: number; readonly withRows: readonly number[] }
   | { readonly do: 'compact'; readonly id: number; readonly version: number }
   | { readonly do: 'abort'; readonly id: number }
-  | { readonly do: 'publish'; readonly request: Lake.PublishRequest }
+  | { readonly do: 'publish'; readonly request: Lake.LakePublishRequest }
   | { readonly do: 'vacuum'; readonly request: Lake.VacuumRequest; readonly remembersOldest: boolean }
   | { readonly do: 'vacuumFully'; readonly request: Lake.FullVacuumRequest };
 

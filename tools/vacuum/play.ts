@@ -75,7 +75,7 @@ async function send(node: ComputeNode, operation: Operation, oldest: Answer['tab
   }
 }
 
-function publish(node: ComputeNode, request: Lake.PublishRequest): Promise<Buffer> {
+function publish(node: ComputeNode, request: Lake.LakePublishRequest): Promise<Buffer> {
   if (request.isAggregated !== true) return node.ask('publish_version', Lake.publishRequest.encode(request));
   return node.ask(
     'aggregate_publish_version',

@@ -14,7 +14,7 @@ import type { Totals } from '../../../engine/verdict/result.ts';
 import type { CampaignResult } from '../../../engine/verdict/types.ts';
 import { exerciseVacuous } from './overtime.ts';
 import { Tracker } from './tracker.ts';
-import { BaselineTriage, type Upheld } from './triage.ts';
+import { BaselineTriage, type UpheldFailure } from './triage.ts';
 
 /** The time that is kept for each old bug that needs work, and the most of a time limit that all of them get. */
 const forOldBugs = { eachMs: { sync: 1_000, async: 60_000 }, share: 1 / 5 };
@@ -77,7 +77,7 @@ export class Baseline implements CampaignBaseline {
   }
 
   /** Whether a rare failure counts is known only now, when the baseline has had all its chances. */
-  #counts(key: string, { age, found }: Upheld): boolean {
+  #counts(key: string, { age, found }: UpheldFailure): boolean {
     if (age === 'incomparable')
       this.#remarks.push(`'${key}' counts as new, since the baseline cannot run all of its scenario`);
     if (age !== 'rare') return true;
@@ -91,7 +91,7 @@ export class Baseline implements CampaignBaseline {
   }
 
   /** A stepped target tells its steps and its harm later, when a fresh process has confirmed the finding. */
-  async #traced({ found, foundCommands, shrinkExecutions }: Upheld): Promise<Counterexample> {
+  async #traced({ found, foundCommands, shrinkExecutions }: UpheldFailure): Promise<Counterexample> {
     const { adapter, profile, properties } = this.#triage.pair.target;
     const isUntold = policyFor(this.options).confirmsAfresh;
     const traced = await witnessed(found.scenario, found, { adapter, profile, properties, executions: 0, isUntold });

@@ -24,7 +24,7 @@ import { type Failed, listingJudge, replayOn, replaysElsewhere } from './replay.
 const usualExecutions = { sync: 1_000, async: 250 };
 
 /** A failure that the baseline could not be made to show. */
-export interface Upheld extends Pick<Counterexample, 'foundCommands' | 'shrinkExecutions'> {
+export interface UpheldFailure extends Pick<Counterexample, 'foundCommands' | 'shrinkExecutions'> {
   readonly found: ScenarioFinding;
   readonly age: Exclude<Examined['age'], 'old'>;
 }
@@ -36,7 +36,7 @@ export class BaselineTriage implements Triage {
   /** The old failure that takes the fewest commands. */
   readonly old = new Map<string, ScenarioFinding>();
   readonly oldLaws = new Map<string, Counterexample>();
-  readonly upheld = new Map<string, Upheld>();
+  readonly upheld = new Map<string, UpheldFailure>();
   /** What the baseline has shown in the scenarios in which the target has failed. */
   readonly shownByBaseline = new Set<string>();
   readonly #options: CampaignOptions;

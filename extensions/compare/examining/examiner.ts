@@ -12,7 +12,7 @@ import { expectRepeatable, type Pair } from '../traces/pair.ts';
 import type { Trace } from '../traces/trace.ts';
 import { endingWith, lastWait } from '../traces/waits.ts';
 import { type Both, opposite, type Side, type StepFailure, type Symptom } from '../types.ts';
-import { asRecorded, examined, type Suspicion, type Upheld } from './incidents.ts';
+import { asRecorded, examined, type Suspicion, type UpheldSymptom } from './incidents.ts';
 import { breaking, brokenOnlyBy, isAmong, recurring } from './promises.ts';
 import { isWithinBase } from './schedules.ts';
 import { type ShrinkLimits, shrunk, usesOnly } from './shrink.ts';
@@ -54,7 +54,7 @@ export interface Examiner {
   /** An example of what only the target does not recover from after a run; undefined if that is due to chance. */
   harmOf(run: Run, recovery: Recovery): Promise<Symptom | undefined>;
   /** Undefined if the other build may have the same bug. */
-  incidentOf(suspicion: Suspicion): Promise<Upheld | undefined>;
+  incidentOf(suspicion: Suspicion): Promise<UpheldSymptom | undefined>;
 }
 
 /** How many schedules are tried before shrinking, after it, and for a lasting harm. */
@@ -152,7 +152,7 @@ export class LiveExaminer implements Examiner {
     return this.#labelledByHarm(foundIn(run, await symptomIn(this.#pair, shown, found.step - 1)));
   }
 
-  incidentOf(suspicion: Suspicion): Promise<Upheld | undefined> {
+  incidentOf(suspicion: Suspicion): Promise<UpheldSymptom | undefined> {
     return examined(this.#pair, this.#budget, suspicion);
   }
 

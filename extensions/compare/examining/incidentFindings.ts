@@ -6,12 +6,12 @@ import { isPaused } from '../traces/divergence.ts';
 import { type Acceptance, opposite, type SetAside, type Side, type StepFailure, type Symptom } from '../types.ts';
 import { covers, hasCounterpart, incidentKey, newCyclesIn, shownOnlyBy, stepsAlike } from './counterparts.ts';
 import type { Examiner, Run } from './examiner.ts';
-import { isOfThread, type Upheld } from './incidents.ts';
+import { isOfThread, type UpheldSymptom } from './incidents.ts';
 
 /** So often an incident is followed up in vain, before it counts as one that both builds can show. */
 const ATTEMPTS = 3;
 
-interface UpheldIncident extends Upheld {
+interface UpheldIncident extends UpheldSymptom {
   readonly side: Side;
   readonly key: string;
   readonly symptom: Symptom;
@@ -118,7 +118,7 @@ export class IncidentFindings {
       if ((await this.#examine(run, side, incident))?.symptom.breaks.length) return;
   }
 
-  async #examine(run: Run, side: Side, incident: StepIncident): Promise<Upheld | undefined> {
+  async #examine(run: Run, side: Side, incident: StepIncident): Promise<UpheldSymptom | undefined> {
     const [{ scenario, number, source }, key] = [run, incidentKey(incident)];
     const upheld = await this.#examiner.incidentOf({ side, incident, scenario, traces: run });
     this.#attempts.set(key, (this.#attempts.get(key) ?? 0) + 1);

@@ -35,7 +35,7 @@ export interface Suspicion {
 }
 
 /** One that has stood its examination. */
-export interface Upheld {
+export interface UpheldSymptom {
   readonly symptom: Omit<Symptom, 'run'>;
   /** All that only this build shows in the example. */
   readonly incidents: readonly StepIncident[];
@@ -47,7 +47,7 @@ export interface Upheld {
 type Doubts = Pick<Symptom, 'baseLacksPoint' | 'isRare'>;
 
 /** Shrinks the scenario of an incident, and tries to make the other build show it. Undefined if that may have the same bug. */
-export async function examined(pair: Pair, budget: ShrinkLimits, given: Suspicion): Promise<Upheld | undefined> {
+export async function examined(pair: Pair, budget: ShrinkLimits, given: Suspicion): Promise<UpheldSymptom | undefined> {
   const best = await shortest(pair, budget, given);
   if (best === undefined) return undefined;
   const { scenario, incident, traces } = best;
@@ -91,7 +91,7 @@ async function shortest(pair: Pair, budget: ShrinkLimits, given: Suspicion): Pro
 }
 
 /** The same where the base cannot be run again. */
-export function asRecorded(suspicion: Suspicion): Upheld | undefined {
+export function asRecorded(suspicion: Suspicion): UpheldSymptom | undefined {
   const { incident, traces } = suspicion;
   const scenario = cutAfter(suspicion.scenario, incident.index);
   if (suspicion.side === 'base' && stepsAlike(scenario, traces) < incident.index) return undefined;
@@ -175,7 +175,7 @@ function asSymptom(
   { side, incident, scenario, traces }: Suspicion,
   example: Example,
   doubts: Doubts,
-): Omit<Upheld, 'isUsual'> {
+): Omit<UpheldSymptom, 'isUsual'> {
   const others = shownOnlyBy(side, scenario, traces).filter(
     (each) => each.index <= incident.index && !covers(each, incident),
   );

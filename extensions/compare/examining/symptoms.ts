@@ -18,7 +18,7 @@ import { brokenOnlyBy, isAmong, recurring } from './promises.ts';
 const recurrences = { least: 4, of: 8 };
 
 /** A scenario, and where the builds part in it. */
-export interface Shown {
+export interface ShownDivergence {
   readonly scenario: Scenario;
   readonly found: Divergence | undefined;
 }
@@ -29,7 +29,7 @@ export interface Shown {
  *
  * @param from the index of the command from which on other schedules may lead the other build to break the same promises
  */
-export async function symptomIn(pair: Pair, shown: Shown, from: number): Promise<Omit<Symptom, 'run'>> {
+export async function symptomIn(pair: Pair, shown: ShownDivergence, from: number): Promise<Omit<Symptom, 'run'>> {
   const { scenario, found } = shown;
   const steps = scenario.commands.length;
   const recovery = await recoveryAfter(pair, scenario);
@@ -54,7 +54,11 @@ export async function symptomIn(pair: Pair, shown: Shown, from: number): Promise
 }
 
 /** The promises that the base breaks in a scenario, and the target keeps in the same situation. */
-export async function fixedIn({ base }: Pair, { scenario, found }: Shown, recovery: Recovery): Promise<StepFailure[]> {
+export async function fixedIn(
+  { base }: Pair,
+  { scenario, found }: ShownDivergence,
+  recovery: Recovery,
+): Promise<StepFailure[]> {
   const own = brokenOnlyBy('base', recovery, scenario.commands.length);
   const byThen = found === undefined || own.length === 0 ? own : (await base.judge(found.scenario)).broken;
   return own.filter((each) => isFixed(each, recovery, isAmong(byThen, each) ? undefined : found));
@@ -63,7 +67,7 @@ export async function fixedIn({ base }: Pair, { scenario, found }: Shown, recove
 /** The symptom that the start of a run shows, where the base cannot be run again. */
 export function recordedSymptomIn(
   target: Build,
-  { scenario, found }: Shown,
+  { scenario, found }: ShownDivergence,
   traces: Both<Trace>,
 ): Omit<Symptom, 'run'> {
   const steps = scenario.commands.length;

@@ -9,7 +9,7 @@ import type { Both } from '../types.ts';
 const ATTEMPTS_PER_RUN = 1;
 
 /** What a run has shown. */
-export interface Shown extends Both<{ readonly incidents: readonly Incident[] }> {
+export interface ShownIncidents extends Both<{ readonly incidents: readonly Incident[] }> {
   readonly scenario: Scenario;
 }
 
@@ -27,7 +27,7 @@ export class Pauses {
   }
 
   /** The scenarios that follow a run. Give `next` the target's incidents in the last one. */
-  *after(shown: Shown): Generator<Scenario, void, readonly Incident[]> {
+  *after(shown: ShownIncidents): Generator<Scenario, void, readonly Incident[]> {
     if (!this.#target.capabilities.has('pause') || isPaused(shown.scenario)) return;
     const chance = chanceFor(this.#seed, 'pause', this.#runs);
     this.#runs += 1;

@@ -21,13 +21,13 @@ const reserves = {
 const afterBail = { shrinkingMs: 10_000, examiningMs: 30_000 };
 
 /** Runs something on both builds. Upgrades and measurements check themselves, and give no run. */
-export type Trial = () => Promise<Run | undefined>;
+export type Attempt = () => Promise<Run | undefined>;
 
 /** Ends an examination whose time is over. What was found before it stands. */
 class OutOfTime extends Error {}
 
 /** The oracle of a comparison, with all that it has shown so far. */
-export class Comparison implements Oracle<Trial, Run | undefined> {
+export class Comparison implements Oracle<Attempt, Run | undefined> {
   readonly options: ComparisonOptions;
   readonly budget: Budget;
   readonly sides: Sides;
@@ -120,7 +120,7 @@ export class Comparison implements Oracle<Trial, Run | undefined> {
     this.#announce();
   }
 
-  async check(_: Trial, run: Run | undefined): Promise<void> {
+  async check(_: Attempt, run: Run | undefined): Promise<void> {
     if (run !== undefined) await this.inTime(() => this.#examine(run));
     this.#announce();
   }

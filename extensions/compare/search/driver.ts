@@ -4,13 +4,13 @@ import { awaitUntil } from '../../../engine/search/pacing/timeLimit.ts';
 import type { Run } from '../examining/examiner.ts';
 import { triedAfresh, UnconfirmedError } from '../results/confirm.ts';
 import { NOT_CONFIRMED } from '../results/verdict.ts';
-import type { Comparison, Trial } from './comparison.ts';
+import type { Attempt, Comparison } from './comparison.ts';
 
 /** The first violation decides the verdict, so its confirmation may take so much more than the time that is left. */
 export const OVERTIME_MS = 60_000;
 
 /** It has no `shrink`: the oracle shrinks while it checks, since only a short scenario tells a change from a free choice. */
-export function comparisonDriver(comparison: Comparison): Driver<Trial, Run | undefined> {
+export function comparisonDriver(comparison: Comparison): Driver<Attempt, Run | undefined> {
   return {
     run: (trial) => comparison.inTime(trial),
     confirm: () => comparison.budget.guard(() => confirm(comparison)),

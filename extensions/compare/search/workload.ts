@@ -4,7 +4,7 @@ import type { Run } from '../examining/examiner.ts';
 import { FIXTURES_AT_ONCE } from '../scenarios/bugFixtures.ts';
 import { runNumbers } from '../scenarios/draw.ts';
 import { needsWorkloads, upgradePaceFor, upgradePointsIn } from '../scenarios/extras.ts';
-import type { Comparison, Trial } from './comparison.ts';
+import type { Attempt, Comparison } from './comparison.ts';
 
 /** So many scenarios of the search come before the workloads, since they are the likeliest to show a change. */
 const AIMED_RUNS = 5;
@@ -15,10 +15,10 @@ const SHARE_FOR_UNRELATED = 1 / 4;
 /** So many scenarios try an upgrade where nothing else is compared, and no option says how many. */
 const UPGRADE_RUNS = { replicas: 20, sharedData: 3 };
 
-type Trials<Result = void> = Generator<readonly Trial[], Result>;
+type Trials<Result = void> = Generator<readonly Attempt[], Result>;
 
 /** Each scenario is aimed by the code that those before it have reached, so there are no jobs to divide. */
-export function comparisonWorkload(comparison: Comparison): Workload<Trial> {
+export function comparisonWorkload(comparison: Comparison): Workload<Attempt> {
   const { upgrade, runs, timeLimitMs } = comparison.options;
   const usual =
     timeLimitMs === undefined ? UPGRADE_RUNS[comparison.hasSharedData ? 'sharedData' : 'replicas'] : Infinity;
@@ -72,9 +72,9 @@ function* fixture(comparison: Comparison): Trials {
 }
 
 /** A trial, and the measurements that are due if the builds have differed in it. */
-function* followedUp(comparison: Comparison, trial: Trial): Trials<Run | undefined> {
+function* followedUp(comparison: Comparison, trial: Attempt): Trials<Run | undefined> {
   const runs: (Run | undefined)[] = [];
-  const kept: Trial = async () => {
+  const kept: Attempt = async () => {
     runs.push(await trial());
     return runs[0];
   };

@@ -17,7 +17,7 @@ export interface Plan {
 }
 
 /** A plan, and what both builds did in it with their own metadata. */
-export interface Trial extends Plan {
+export interface UpgradeTrial extends Plan {
   readonly own: Both<Trace>;
 }
 
@@ -36,7 +36,7 @@ export function handoverIn({ commands }: Scenario): number {
 }
 
 /** Runs both builds with their own metadata. A restore boots a JVM, so theirs is left for when it is needed. */
-export async function trialOf(pair: Pair, plan: Plan): Promise<Trial> {
+export async function trialOf(pair: Pair, plan: Plan): Promise<UpgradeTrial> {
   const { startsFrom, schedule } = plan;
   const scenario = hasRestore(plan.scenario) ? cutAfter(plan.scenario, handoverIn(plan.scenario)) : plan.scenario;
   return { ...plan, own: await pair.both((build) => build.handOver({ scenario, schedule, handover: { startsFrom } })) };
@@ -45,7 +45,7 @@ export async function trialOf(pair: Pair, plan: Plan): Promise<Trial> {
 /** Runs one build again, with the other's metadata. Undefined if that cannot be tried. */
 export async function exchanged(
   pair: Pair,
-  { scenario, startsFrom, schedule, own }: Trial,
+  { scenario, startsFrom, schedule, own }: UpgradeTrial,
   side: Side,
   isFresh = false,
 ): Promise<Exchange | undefined> {

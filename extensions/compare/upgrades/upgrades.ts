@@ -13,9 +13,9 @@ import {
   handoverIn,
   hasRestore,
   type Plan,
-  type Trial,
   trialOf,
   type UpgradeFailure,
+  type UpgradeTrial,
 } from './trial.ts';
 
 /** Each shorter scenario takes three runs. */
@@ -24,7 +24,7 @@ const MOST_CANDIDATES = 8;
 const SCHEDULES = [1, 3, 5, 7];
 
 /** A trial that shows a failure. */
-interface Shown extends Trial {
+interface Shown extends UpgradeTrial {
   readonly failure: UpgradeFailure;
 }
 
@@ -79,7 +79,7 @@ export class Upgrades {
     return (await this.#showing(shown, incompatibility.reader, shown.failure, true)) !== undefined;
   }
 
-  #routesIn({ own }: Trial): Route[] {
+  #routesIn({ own }: UpgradeTrial): Route[] {
     const versions = { base: own.base.handover?.version ?? '', target: own.target.handover?.version ?? '' };
     const routes = [routeTo('target', versions), routeTo('base', versions)];
     for (const { reader } of routes.filter(({ support }) => support === 'excluded'))
@@ -90,7 +90,7 @@ export class Upgrades {
   }
 
   /** Follows up the first failure of each promise. The others are mostly its effects. */
-  async #follow(trial: Trial, route: Route, { failures, hasTakenOver }: Exchange): Promise<void> {
+  async #follow(trial: UpgradeTrial, route: Route, { failures, hasTakenOver }: Exchange): Promise<void> {
     this.counts.readings += 1;
     this.counts[hasRestore(trial.scenario) ? 'restores' : 'takeOvers'] += Number(hasTakenOver);
     const isAccepted = (each: UpgradeFailure): boolean =>
@@ -134,7 +134,12 @@ export class Upgrades {
     return true;
   }
 
-  async #showing(trial: Trial, reader: Side, { kind }: UpgradeFailure, isFresh = false): Promise<Shown | undefined> {
+  async #showing(
+    trial: UpgradeTrial,
+    reader: Side,
+    { kind }: UpgradeFailure,
+    isFresh = false,
+  ): Promise<Shown | undefined> {
     const failure = (await exchanged(this.#pair, trial, reader, isFresh))?.failures.find((each) => each.kind === kind);
     return failure && { ...trial, failure };
   }

@@ -20,7 +20,7 @@ export const scales = {
 } as const;
 
 /** Where the keys of a scope are made. */
-export class Frame implements KeyContext {
+export class SharedDataFrame implements KeyContext {
   state: SharedDataState;
   /** The longest interval between snapshots that the scope sets. */
   readonly intervalMs: number;
@@ -28,7 +28,7 @@ export class Frame implements KeyContext {
   met: readonly number[][] = [];
   /** When data was committed or dropped. */
   garbageMs: number[] = [];
-  private readonly key = new Digest<Frame>(this);
+  private readonly key = new Digest<SharedDataFrame>(this);
 
   constructor(scope: Scope, first: SharedDataState) {
     this.state = first;
@@ -36,7 +36,7 @@ export class Frame implements KeyContext {
   }
 
   /** Begins the key of a state, which overwrites the one before. */
-  begin(state: SharedDataState): Digest<Frame> {
+  begin(state: SharedDataState): Digest<SharedDataFrame> {
     this.state = state;
     this.met = Object.values(scales).map(() => []);
     this.garbageMs = [];

@@ -8,14 +8,14 @@ import type { Job, Meta, SharedDataState, Task } from '../../../model/snapshot/s
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
 import { newStory, type Story } from '../../../properties/questions/index.ts';
 import type { Scope } from '../breadthFirst/scope.ts';
-import { Frame } from './frame.ts';
+import { SharedDataFrame } from './frame.ts';
 import { stateKey } from './key.ts';
 import { sharedDataScopes } from './scopes.ts';
 import { entered } from './world.ts';
 
 const profile = profileNamed('documented-3.4') ?? expect.fail('no such profile');
 const restoring: Scope = sharedDataScopes.find(({ name }) => name === 'restore') ?? expect.fail('no such scope');
-const frame = new Frame(restoring, initialSharedDataState(profile, restoring.topology));
+const frame = new SharedDataFrame(restoring, initialSharedDataState(profile, restoring.topology));
 
 interface Reached {
   readonly state: SharedDataState;

@@ -3,14 +3,14 @@ import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import type { Capture, Story } from '../../../properties/questions/index.ts';
 import { exact, normalized, record, relative } from '../keys/encoders.ts';
 import type { Fingerprint } from '../keys/fingerprint.ts';
-import type { Frame } from './frame.ts';
+import type { SharedDataFrame } from './frame.ts';
 import { age, anything, clock, compareDigests, digestOfObject, loadAge } from './values.ts';
 
 // Every field of the state and of the story is part of the key. This file and values.ts declare the exceptions, each with its reason.
 
 const relativeTimes = { omit: 'all other times are relative to it' };
 
-const cluster = record<SharedDataState, Frame>(
+const cluster = record<SharedDataState, SharedDataFrame>(
   {
     profile: { omit: 'constant; `config` has what can change' },
     nowMs: relativeTimes,
@@ -31,10 +31,10 @@ const cluster = record<SharedDataState, Frame>(
 
 /** How long properties may remember OFF. */
 const LONGEST_WAIT_MS = 120_000;
-const sinceOff = relative<Frame>((ms, { state }) => Math.min(state.nowMs - ms, LONGEST_WAIT_MS));
+const sinceOff = relative<SharedDataFrame>((ms, { state }) => Math.min(state.nowMs - ms, LONGEST_WAIT_MS));
 const forWatchers = { omit: 'only watchers of whole runs read it' };
 
-const bookkeeping = record<Story, Frame>(
+const bookkeeping = record<Story, SharedDataFrame>(
   {
     troubleMs: { omit: 'it only excuses a deletion that is late' },
     onSinceMs: forWatchers,
@@ -56,7 +56,7 @@ function remembersOff({ olderJobs, automation, numbered }: Story): boolean {
   return olderJobs.size > 0 || (automation.state === 'off' && numbered.length > 0);
 }
 
-const capture = record<Capture, Frame>({
+const capture = record<Capture, SharedDataFrame>({
   // A moment that is like the one before adds nothing to what may have been captured.
   moments: (moments, out) => {
     moments.map(digestOfObject).forEach((digest, nth, all) => {
@@ -75,7 +75,7 @@ function mayBeRestored({ meta, bucket }: SharedDataState, name: string): boolean
 }
 
 /** The key of a state and its story. The next call overwrites it. */
-export function stateKey(frame: Frame, state: SharedDataState, story: Story): Fingerprint {
+export function stateKey(frame: SharedDataFrame, state: SharedDataState, story: Story): Fingerprint {
   const out = frame.begin(state);
   cluster(state, out);
   bookkeeping(story, out);

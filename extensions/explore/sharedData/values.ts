@@ -4,14 +4,14 @@ import { memoized, memoizedByValue } from '../../../model/util/memo.ts';
 import { EPOCH_MS } from '../../../model/views/columns.ts';
 import type { Digest, Resolve } from '../keys/digest.ts';
 import { digestOf, type Encoder, exact, type FieldEncoder, list } from '../keys/encoders.ts';
-import { type Frame, scales } from './frame.ts';
+import { type SharedDataFrame, scales } from './frame.ts';
 
 // Ids and times turn up everywhere: in the metadata, in images of it, in rows, in the names of objects. So they are declared by
 // the name of their field, or by a pattern of text. Everything else is hashed as it is.
 
-type Any = Encoder<unknown, Frame>;
+type Any = Encoder<unknown, SharedDataFrame>;
 
-function resolved(resolve: Resolve<Frame>): Any {
+function resolved(resolve: Resolve<SharedDataFrame>): Any {
   return (value, out) => (typeof value === 'number' ? out.defer(resolve, value) : anything(value, out));
 }
 
@@ -46,7 +46,7 @@ const measuredAge: Any = (ms, out) => {
   age(ms, out);
 };
 
-const fields: Readonly<Record<string, FieldEncoder<unknown, object, Frame>>> = {
+const fields: Readonly<Record<string, FieldEncoder<unknown, object, SharedDataFrame>>> = {
   id,
   nextId: id,
   tableId: id,
@@ -75,7 +75,7 @@ const fields: Readonly<Record<string, FieldEncoder<unknown, object, Frame>>> = {
 };
 
 /** Numbers in names, keys, paths and ETags. */
-const patterns: readonly (readonly [RegExp, Encoder<number, Frame>])[] = [
+const patterns: readonly (readonly [RegExp, Encoder<number, SharedDataFrame>])[] = [
   [/(?<=automated_cluster_snapshot_)\d+/g, (ms, out) => clock(ms - EPOCH_MS, out)],
   [/(?<=v2\/(?:image|checksum)\.)\d+/g, feJournal],
   [/(?<=starmgr\/image\.)\d+/g, starmgrJournal],
@@ -83,7 +83,7 @@ const patterns: readonly (readonly [RegExp, Encoder<number, Frame>])[] = [
   [/(?<=\/log\/)\d+(?=\.log)|(?<=^(?:crc-)?fe-)\d+(?=-)|(?<=^(?:star|data|log)-)\d+/g, serial],
 ];
 
-function encodeText(text: string, out: Digest<Frame>): void {
+function encodeText(text: string, out: Digest<SharedDataFrame>): void {
   let rest = text;
   for (const [pattern, encode] of patterns) {
     for (const digits of rest.match(pattern) ?? []) encode(Number(digits), out);
@@ -94,14 +94,14 @@ function encodeText(text: string, out: Digest<Frame>): void {
 
 const anyList = list(anything);
 
-function encodeObject(value: object, out: Digest<Frame>): void {
+function encodeObject(value: object, out: Digest<SharedDataFrame>): void {
   if (Array.isArray(value)) anyList(value, out);
   else if (value instanceof Set) anyList([...value].sort(compareKeys), out);
   else if (value instanceof Map) encodeMap(value, out);
   else encodeRecord(value, out);
 }
 
-function encodeRecord(value: object, out: Digest<Frame>): void {
+function encodeRecord(value: object, out: Digest<SharedDataFrame>): void {
   for (const field in value) {
     exact(field, out);
     (fields[field] ?? anything)(Reflect.get(value, field), out, value);
@@ -109,7 +109,7 @@ function encodeRecord(value: object, out: Digest<Frame>): void {
 }
 
 /** The order of maps and sets never matters. The only keys that are numbers are ids of tables. */
-function encodeMap(map: ReadonlyMap<unknown, unknown>, out: Digest<Frame>): void {
+function encodeMap(map: ReadonlyMap<unknown, unknown>, out: Digest<SharedDataFrame>): void {
   exact(map.size, out);
   for (const key of [...map.keys()].sort(compareKeys)) {
     id(key, out);
@@ -124,7 +124,7 @@ function compareKeys(one: unknown, other: unknown): number {
 }
 
 /** Orders digests; 0 if they are of equal values. */
-export function compareDigests(one: Digest<Frame>, other: Digest<Frame>): number {
+export function compareDigests(one: Digest<SharedDataFrame>, other: Digest<SharedDataFrame>): number {
   const byPrint = one.left - other.left || one.right - other.right;
   return one.deferred.reduce((order, { value }, nth) => order || value - (other.deferred[nth]?.value ?? 0), byPrint);
 }
@@ -135,7 +135,7 @@ const digestOfText = memoizedByValue((text: string) => digestOf(encodeText, text
 export const digestOfObject = memoized((value: object) => digestOf(encodeObject, value));
 
 /** Hashes any part of a state or a story. */
-export function anything(value: unknown, out: Digest<Frame>): void {
+export function anything(value: unknown, out: Digest<SharedDataFrame>): void {
   if (typeof value === 'string') out.append(digestOfText(value));
   else if (typeof value === 'object' && value !== null) out.append(digestOfObject(value));
   else exact(value, out);

@@ -20,7 +20,7 @@ import { counted, Verdicts } from '../breadthFirst/judging.ts';
 import type { Ending, SearchOptions, World } from '../breadthFirst/world.ts';
 import type { Fingerprint } from '../keys/fingerprint.ts';
 import { sameExcept } from '../keys/shapes.ts';
-import { Frame } from './frame.ts';
+import { SharedDataFrame } from './frame.ts';
 import { stateKey } from './key.ts';
 
 /** A state with all that has led to it. */
@@ -50,7 +50,7 @@ export class SharedDataWorld implements World<Node, Taken> {
   readonly verdicts: Verdicts;
   private readonly profile: Profile;
   private readonly rules: SnapshotRules;
-  private readonly frame: Frame;
+  private readonly frame: SharedDataFrame;
   private readonly plan: ReturnType<typeof sharedDataPlan>;
   private readonly watchers: readonly Property[];
 
@@ -62,7 +62,7 @@ export class SharedDataWorld implements World<Node, Taken> {
     this.verdicts = new Verdicts(properties);
     this.profile = profile;
     this.rules = snapshotRules;
-    this.frame = new Frame(scope, state);
+    this.frame = new SharedDataFrame(scope, state);
     this.plan = sharedDataPlan(
       properties.filter(({ form }) => form !== 'eventually'),
       this.verdicts.sayOf,

@@ -17,7 +17,7 @@ export interface ObjectHome {
 }
 
 /** What was found to be other than the model had it. */
-export interface Losses {
+export interface LostObjects {
   readonly missing: readonly string[];
   readonly damaged: readonly string[];
 }
@@ -33,7 +33,7 @@ export interface Mirror {
   /** Removes everything in the folders of this cluster: for one that was dropped by a server that is gone. */
   purge(state: SharedDataState): Promise<void>;
   /** Reads every object back and tells which are not what the model has. */
-  readBack(state: SharedDataState): Promise<Losses>;
+  readBack(state: SharedDataState): Promise<LostObjects>;
   /** Keys in the folders of this cluster, of whatever origin. */
   foreign(state: SharedDataState): Promise<readonly string[]>;
 }
@@ -122,7 +122,7 @@ export function createMirror({ store, bucket }: ObjectHome, rules: SnapshotRules
 }
 
 /** The model's bucket after losses that somebody else has caused. */
-export function withLosses(bucket: Bucket, { missing, damaged }: Losses): Bucket {
+export function withLosses(bucket: Bucket, { missing, damaged }: LostObjects): Bucket {
   const left = missing.reduce(withoutObject, bucket);
   const known = new Map(entriesOf(left));
   return damaged.reduce((changed, key) => {

@@ -1,6 +1,6 @@
 import type { ColumnType as WireType } from '../protocol/index.ts';
 import { analyzing } from '../replies/index.ts';
-import type { ColumnType, Literal } from '../sql/index.ts';
+import type { DeclaredType, Literal } from '../sql/index.ts';
 import { textOfLiteral } from './literals.ts';
 
 /** How values of a type are stored, compared and sent. */
@@ -32,7 +32,7 @@ const integers: ReadonlyMap<string, { readonly text: string; readonly bits: numb
 const maxTextBytes = 1_048_576;
 
 /** The type that a column definition names; throws a refusal for one that this server does not store. */
-export function valueTypeOf(type: ColumnType): ValueType {
+export function valueTypeOf(type: DeclaredType): ValueType {
   const integer = integers.get(type.name);
   if (integer !== undefined) {
     const half = 2n ** BigInt(integer.bits - 1);
@@ -57,7 +57,7 @@ export function valueTypeOf(type: ColumnType): ValueType {
   }
 }
 
-function textType(name: string, maxBytes: number, { at }: ColumnType): ValueType {
+function textType(name: string, maxBytes: number, { at }: DeclaredType): ValueType {
   if (maxBytes < 1 || maxBytes > maxTextBytes) {
     throw analyzing(`${name} size must be between 1 and ${maxTextBytes}, got ${maxBytes}`, undefined, at);
   }

@@ -10,7 +10,7 @@ import { textOfValue, truth, type Value } from './value.ts';
 export { textOfValue, truth, type Value } from './value.ts';
 
 /** What an expression is evaluated in. */
-export interface Scope {
+export interface EvaluationScope {
   /** The value of a column in a row; throws a refusal when there is no such column. */
   readonly column: (name: string, row: Row | undefined, table: string | null) => Value;
   /** The rows of the group, or the one row; the first stands for all where they agree. */
@@ -20,7 +20,7 @@ export interface Scope {
 }
 
 /** The value of an expression; throws a refusal for names that are unknown. */
-export function evaluate(expr: Expr, scope: Scope): Value {
+export function evaluate(expr: Expr, scope: EvaluationScope): Value {
   switch (expr.kind) {
     case 'literal':
       return literalValue(expr.literal);
@@ -56,7 +56,7 @@ export function evaluate(expr: Expr, scope: Scope): Value {
 }
 
 /** Reads columns of a table. */
-export function tableColumn(definition: TableDefinition): Scope['column'] {
+export function tableColumn(definition: TableDefinition): EvaluationScope['column'] {
   return (name, row, table) => {
     const position = knownColumn(definition, name, 'field list', table);
     const cell = row?.[position] ?? null;
@@ -102,7 +102,7 @@ function total(terms: readonly { readonly negative: boolean; readonly value: Val
   return isExact ? exact : sum;
 }
 
-function chosen({ operand, branches, otherwise }: Extract<Expr, { kind: 'case' }>, scope: Scope): Value {
+function chosen({ operand, branches, otherwise }: Extract<Expr, { kind: 'case' }>, scope: EvaluationScope): Value {
   const compare = operand === null ? undefined : evaluate(operand, scope);
   for (const { when, result } of branches) {
     const value = evaluate(when, scope);
@@ -111,7 +111,7 @@ function chosen({ operand, branches, otherwise }: Extract<Expr, { kind: 'case' }
   return otherwise === null ? null : evaluate(otherwise, scope);
 }
 
-function functionValue(expr: Extract<Expr, { kind: 'function' }>, scope: Scope): Value {
+function functionValue(expr: Extract<Expr, { kind: 'function' }>, scope: EvaluationScope): Value {
   const [argument] = expr.args;
   if (expr.name === 'count' && argument !== undefined && expr.args.length === 1) {
     const counted = scope.rows.filter((row) => evaluate(argument, { ...scope, rows: [row] }) !== null);
@@ -158,7 +158,7 @@ function likeValue(operand: Value, pattern: Value): boolean | null {
   return isLike(textOfValue(operand) ?? '', textOfValue(pattern) ?? '');
 }
 
-function amongValue(operand: Value, list: readonly Expr[], scope: Scope): boolean | null {
+function amongValue(operand: Value, list: readonly Expr[], scope: EvaluationScope): boolean | null {
   const found = list.map((item) => compared('=', operand, evaluate(item, scope)));
   return found.includes(true) ? true : found.includes(null) ? null : false;
 }
@@ -168,7 +168,7 @@ function negatedIf(negated: boolean, value: boolean | null): boolean | null {
 }
 
 /** AND ends at the first false, OR at the first true; what is unknown stays unknown otherwise. */
-function joined(operands: readonly Expr[], scope: Scope, ending: boolean): boolean | null {
+function joined(operands: readonly Expr[], scope: EvaluationScope, ending: boolean): boolean | null {
   let unknown = false;
   for (const operand of operands) {
     const value = truth(evaluate(operand, scope));

@@ -4,7 +4,7 @@ import type { Frame } from './framing.ts';
 import { PacketReader } from './reader.ts';
 import { type Answer, encodeError, encodeOk, encodeReply } from './replies.ts';
 import { type RowFormat, writeParameterDefinitions } from './resultset.ts';
-import { commandTooLarge, type Statement, type StatementStore } from './statements.ts';
+import { commandTooLarge, type PreparedStatement, type StatementStore } from './statements.ts';
 import type { Reply, SqlSession } from './types.ts';
 import { PacketWriter } from './writer.ts';
 
@@ -99,7 +99,7 @@ function prepare(context: CommandContext, sql: string): Step {
 }
 
 /** COM_STMT_PREPARE_OK with no columns: only the handler knows them, when it runs. */
-function encodePrepared(statement: Statement, sequenceId: number): Buffer {
+function encodePrepared(statement: PreparedStatement, sequenceId: number): Buffer {
   const writer = new PacketWriter(sequenceId).begin().u8(0x00).u32(statement.id);
   writer.u16(0).u16(statement.parameterCount).u8(0).u16(0).end();
   writeParameterDefinitions(writer, statement.parameterCount);

@@ -5,7 +5,7 @@ import type { PacketReader } from './reader.ts';
 import type { Param } from './types.ts';
 
 /** A prepared statement of one connection. */
-export interface Statement {
+export interface PreparedStatement {
   readonly id: number;
   readonly sql: string;
   readonly parameterCount: number;
@@ -20,7 +20,7 @@ export interface Execution {
 /** Prepared statements of one connection, bounded in number and in bytes. */
 export interface StatementStore {
   /** COM_STMT_PREPARE. @param sql statement text */
-  prepare(sql: string): Statement | ErrorReply;
+  prepare(sql: string): PreparedStatement | ErrorReply;
   /** COM_STMT_EXECUTE behind its command byte. */
   execute(reader: PacketReader): Execution | ErrorReply;
   /** COM_STMT_SEND_LONG_DATA behind its command byte; it has no answer, so what goes wrong is told at the next execute. */
@@ -33,7 +33,7 @@ export interface StatementStore {
   clear(): void;
 }
 
-interface Entry extends Statement {
+interface Entry extends PreparedStatement {
   readonly textBytes: number;
   readonly longData: Map<number, Buffer[]>;
   longDataBytes: number;
@@ -55,7 +55,7 @@ export function createStatementStore(countParameters: (sql: string) => number): 
   let lastId = 0;
   let usedBytes = 0;
 
-  function prepare(sql: string): Statement | ErrorReply {
+  function prepare(sql: string): PreparedStatement | ErrorReply {
     const parameterCount = countParameters(sql);
     const textBytes = Buffer.byteLength(sql, 'utf8');
     if (parameterCount > MAX_PARAMETERS) return tooManyParameters(parameterCount);

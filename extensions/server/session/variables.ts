@@ -1,7 +1,7 @@
 import type { Profile } from '../../../model/profile.ts';
 import { EPOCH_MS, time } from '../../../model/views/columns.ts';
 import { clockOfCluster } from '../clusters/cluster.ts';
-import { evaluate, noColumn, type Scope, textOfValue, type Value } from '../data/evaluate.ts';
+import { type EvaluationScope, evaluate, noColumn, textOfValue, type Value } from '../data/evaluate.ts';
 import { textOfLiteral } from '../data/literals.ts';
 import type { Reply } from '../protocol/index.ts';
 import { ok, refusal } from '../replies/index.ts';
@@ -97,7 +97,7 @@ export function functionNamed(session: Session, name: string): Value | undefined
 }
 
 /** In which what names no table is computed. */
-export function constantScope(session: Session): Scope {
+export function constantScope(session: Session): EvaluationScope {
   return {
     column: noColumn,
     rows: [],

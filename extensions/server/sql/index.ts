@@ -1,11 +1,11 @@
+import type { Param } from '../protocol/index.ts';
 import { tokenize } from './lexer.ts';
-import { bindParams, type Param, placeholders } from './params.ts';
+import { bindParams, placeholders } from './params.ts';
 import { type ParseResult, parseTokens } from './parser.ts';
 
 export type * from './clusterStatement.ts';
 export type { ParseFailure } from './failure.ts';
 export { maxNesting, maxTokens } from './lexer.ts';
-export type { Param } from './params.ts';
 export type { ParseResult } from './parser.ts';
 export type * from './statement.ts';
 export type * from './syntax.ts';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { countPlaceholders, type Param, parseStatement } from './index.ts';
+import type { Param } from '../protocol/index.ts';
+import { countPlaceholders, parseStatement } from './index.ts';
 
 const at = { line: 1, column: 10 };
 

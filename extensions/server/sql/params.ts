@@ -1,12 +1,10 @@
 import type { IToken, TokenType } from 'chevrotain';
+import type { Param } from '../protocol/index.ts';
 import { createTokenInstance } from './bundled.ts';
 import { endPosition, failureAt, type ParseFailure, positionOf } from './failure.ts';
 import { K } from './keywords.ts';
 import type { TokenStream } from './lexer.ts';
 import { BoundBytes, BoundNegative, BoundString, Decimal, Integer, S } from './tokens.ts';
-
-/** A value bound to a `?`, in order of the placeholders. */
-export type Param = string | number | bigint | null | Uint8Array;
 
 const retype = (from: IToken, type: TokenType, image: string): IToken =>
   createTokenInstance(

@@ -13,12 +13,12 @@ import type {
 } from './syntax.ts';
 
 /** A column type as written: lower-case name and the numbers in parentheses, e.g. `decimal(10, 2)`. */
-export type ColumnType = { readonly name: string; readonly args: readonly number[]; readonly at: Position };
+export type DeclaredType = { readonly name: string; readonly args: readonly number[]; readonly at: Position };
 
 /** A column of CREATE TABLE. `nullable` is null when neither NULL nor NOT NULL was written; `aggregation` is lower case. */
 export type ColumnDefinition = {
   readonly name: string;
-  readonly type: ColumnType;
+  readonly type: DeclaredType;
   readonly aggregation: string | null;
   readonly nullable: boolean | null;
   readonly defaultValue: Literal | null;

@@ -2,7 +2,7 @@ import type { ParserMethod } from 'chevrotain';
 import { ExpressionRules } from './expressions.ts';
 import { positionOf } from './failure.ts';
 import { K } from './keywords.ts';
-import type { ColumnDefinition, ColumnType, CreateTable, PartitionDefinition, PartitionValue } from './statement.ts';
+import type { ColumnDefinition, CreateTable, DeclaredType, PartitionDefinition, PartitionValue } from './statement.ts';
 import { S } from './tokens.ts';
 
 const aggregations = [K.SUM, K.MAX, K.MIN, K.REPLACE, K.REPLACE_IF_NOT_NULL, K.HLL_UNION, K.BITMAP_UNION];
@@ -11,7 +11,7 @@ type Bounds = { readonly lower: PartitionValue | null; readonly upper: Partition
 
 /** Grammar of what CREATE TABLE is made of: columns and range partitions. */
 export abstract class TableRules extends ExpressionRules {
-  private readonly columnType: ParserMethod<[], ColumnType> = this.rule('columnType', () => {
+  private readonly columnType: ParserMethod<[], DeclaredType> = this.rule('columnType', () => {
     const at = positionOf(this.LA(1));
     const name = this.name().toLowerCase();
     return { name, args: this.maybe(0, () => this.parenList(0, () => this.amount())) ?? [], at };

@@ -9,10 +9,10 @@ import type { Cluster } from '../clusters/cluster.ts';
 import { refusalOfScan } from '../clusters/losses.ts';
 import { columnPosition, type KnownTable, type TableDefinition } from '../data/definition.ts';
 import {
+  type EvaluationScope,
   evaluate,
   isAggregate,
   order,
-  type Scope,
   tableColumn,
   textOfValue,
   truth,
@@ -53,7 +53,9 @@ export function selectFrom(session: Session, statement: Select, from: Source | u
   checkNames(statement, outputs, base);
   const matching = (from?.rows ?? [[]]).filter((row) => matches(statement.where, { ...base, rows: [row] }));
   const groups = groupsOf(statement, outputs, matching, from?.definition);
-  const scopes = groups.map((rows): Scope => ({ ...base, rows })).filter((scope) => passes(statement, outputs, scope));
+  const scopes = groups
+    .map((rows): EvaluationScope => ({ ...base, rows }))
+    .filter((scope) => passes(statement, outputs, scope));
   const different = statement.distinct ? withoutRepeats(scopes, outputs) : scopes;
   const sorted = statement.orderBy.length === 0 ? different : sortScopes(different, statement.orderBy, outputs);
   const { offset, count } = statement.limit ?? { offset: 0, count: sorted.length };
@@ -63,8 +65,8 @@ export function selectFrom(session: Session, statement: Select, from: Source | u
 }
 
 /** Whether a row of the result fulfils HAVING, where the names of its columns come first. */
-function passes({ having }: Select, outputs: readonly Output[], scope: Scope): boolean {
-  const column: Scope['column'] = (name, row, table) => {
+function passes({ having }: Select, outputs: readonly Output[], scope: EvaluationScope): boolean {
+  const column: EvaluationScope['column'] = (name, row, table) => {
     const named = table === null ? outputs.find((output) => output.column.name === name) : undefined;
     return named === undefined ? scope.column(name, row, table) : evaluate(named.expr, scope);
   };
@@ -72,7 +74,7 @@ function passes({ having }: Select, outputs: readonly Output[], scope: Scope): b
 }
 
 /** DISTINCT: the first of those that show the same. */
-function withoutRepeats(scopes: readonly Scope[], outputs: readonly Output[]): readonly Scope[] {
+function withoutRepeats(scopes: readonly EvaluationScope[], outputs: readonly Output[]): readonly EvaluationScope[] {
   const known = new Set<string>();
   return scopes.filter((scope) => {
     const shown = JSON.stringify(cells(outputs, scope));
@@ -145,7 +147,7 @@ function rowsIn({ rows }: Cluster, table: Table, content: TabletContent): Row[] 
   return content.loads.flatMap((load) => rows.get(load)?.byTablet.get(ordinal) ?? []);
 }
 
-function scopeOf(session: Session, definition: TableDefinition | undefined): Scope {
+function scopeOf(session: Session, definition: TableDefinition | undefined): EvaluationScope {
   const constant = constantScope(session);
   return definition === undefined ? constant : { ...constant, column: tableColumn(definition) };
 }
@@ -179,13 +181,13 @@ function wireTypeOf(expr: Expr, definition: TableDefinition | undefined): Column
 }
 
 /** Unknown names are refused even where there is no row to look them up in. */
-function checkNames({ where, orderBy }: Select, outputs: readonly Output[], scope: Scope): void {
+function checkNames({ where, orderBy }: Select, outputs: readonly Output[], scope: EvaluationScope): void {
   cells(outputs, scope);
   matches(where, scope);
   for (const key of orderBy) keyValue(key, scope, outputs);
 }
 
-function matches(where: Expr | null, scope: Scope): boolean {
+function matches(where: Expr | null, scope: EvaluationScope): boolean {
   return where === null || truth(evaluate(where, scope)) === true;
 }
 
@@ -219,7 +221,11 @@ function checkGrouping(
   }
 }
 
-function sortScopes(scopes: readonly Scope[], keys: readonly OrderKey[], outputs: readonly Output[]): Scope[] {
+function sortScopes(
+  scopes: readonly EvaluationScope[],
+  keys: readonly OrderKey[],
+  outputs: readonly Output[],
+): EvaluationScope[] {
   const sortable = scopes.map((scope) => ({ scope, values: keys.map((key) => keyValue(key, scope, outputs)) }));
   sortable.sort((left, right) => byKeys(left.values, right.values, keys));
   return sortable.map(({ scope }) => scope);
@@ -234,7 +240,7 @@ function byKeys(left: readonly Value[], right: readonly Value[], keys: readonly 
 }
 
 /** A key is an output by its number or its name, or any other expression. */
-function keyValue({ by }: OrderKey, scope: Scope, outputs: readonly Output[]): Value {
+function keyValue({ by }: OrderKey, scope: EvaluationScope, outputs: readonly Output[]): Value {
   if (by.kind === 'literal' && by.literal.type === 'number') {
     const output = outputs[Number(textOfLiteral(by.literal)) - 1];
     if (output === undefined) throw analyzing(`ORDER BY position ${by.literal.text} is not in select list`);
@@ -245,6 +251,6 @@ function keyValue({ by }: OrderKey, scope: Scope, outputs: readonly Output[]): V
   return evaluate(named?.expr ?? by, scope);
 }
 
-function cells(outputs: readonly Output[], scope: Scope): Cell[] {
+function cells(outputs: readonly Output[], scope: EvaluationScope): Cell[] {
   return outputs.map(({ expr }) => textOfValue(evaluate(expr, scope)));
 }

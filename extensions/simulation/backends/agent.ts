@@ -25,7 +25,7 @@ import { dropRulesOf } from './releases.ts';
 import { Tablet } from './tablet.ts';
 
 /** What switches do to the answers of tasks. */
-export type Obeyed = Obeys<
+export type ObeyedByAnswers = Obeys<
   'publishAnswer' | 'cloneAnswer',
   { 'clone answers repeated': true; 'clone answers lost': true; 'publish answers lost': true }
 >;

@@ -19,7 +19,7 @@ import type { Tablet } from './tablet.ts';
 import { type TabletReport, TabletReports } from './tabletReports.ts';
 
 /** No switch does anything to heartbeats. */
-export type Obeyed = Obeys<'heartbeat', object>;
+export type ObeyedByHeartbeats = Obeys<'heartbeat', object>;
 
 /** What a backend listens for, in the order in which it begins to. */
 const services = ['agent', 'brpc', 'http', 'heartbeat'] as const;

@@ -8,7 +8,7 @@ import { dropRulesOf } from './releases.ts';
 import type { Disk, Tablet } from './tablet.ts';
 
 /** What switches do to clones. */
-export type Obeyed = Obeys<'clone', { 'clones fail': true; 'clones stall': true }>;
+export type ObeyedByClones = Obeys<'clone', { 'clones fail': true; 'clones stall': true }>;
 
 /** Copies a tablet from another backend, or the versions that the local one lacks (storage/task/engine_clone_task.cpp). */
 export function clone(life: Life, request: CloneRequest): Promise<TaskResult> {

@@ -2,7 +2,7 @@ import type { Obeys } from '../../../model/commands/switches.ts';
 import {
   EQUALS,
   type Expression,
-  type Instance,
+  type FragmentInstance,
   nodeTypes,
   type PlanNode,
   type Slot,
@@ -15,7 +15,7 @@ import { given, NotOffered, Refusal } from './refusal.ts';
 import { viewRows } from './views.ts';
 
 /** No switch does anything to reads. */
-export type Obeyed = Obeys<'read', object>;
+export type ObeyedByReads = Obeys<'read', object>;
 
 /** A row on its way through a plan: values by the ids of their slots. */
 export type Tuple = ReadonlyMap<number, Value>;
@@ -23,7 +23,7 @@ export type Tuple = ReadonlyMap<number, Value>;
 /** What an instance of a fragment runs with. */
 export interface Running {
   readonly life: Life;
-  readonly instance: Instance;
+  readonly instance: FragmentInstance;
   readonly slots: readonly Slot[];
   /** What other instances send to this node. */
   receive(nodeId: number): Promise<readonly Tuple[]>;

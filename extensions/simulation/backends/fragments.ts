@@ -78,7 +78,7 @@ export class Fragments {
 
   async #run(
     { plan, outputs = [], sink }: Plans.Fragment,
-    instance: Plans.Instance,
+    instance: Plans.FragmentInstance,
     exchange: Exchange,
     timeoutSeconds: number | undefined,
   ): Promise<Ended> {

@@ -4,7 +4,7 @@ import { type Status, statusCodes } from '../wire/messages/common.ts';
 import type { Life } from './machine.ts';
 
 /** What switches do to publications. */
-export type Obeyed = Obeys<'publish', { 'publish stalls': true }>;
+export type ObeyedByPublications = Obeys<'publish', { 'publish stalls': true }>;
 
 /** Gives the rows of a transaction their versions, and reports those of all tablets of its partitions (agent/publish_version.cpp). */
 export async function publish(

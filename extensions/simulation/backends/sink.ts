@@ -12,7 +12,7 @@ import { given, Refusal } from './refusal.ts';
 import type { Tablet } from './tablet.ts';
 
 /** What switches do to writes. */
-export type Obeyed = Obeys<'write', { 'writes fail': true }>;
+export type ObeyedByWrites = Obeys<'write', { 'writes fail': true }>;
 
 /** How the writing of a load has ended. */
 export interface Written {

@@ -4,7 +4,7 @@ import { wait } from './clock.ts';
 import type { Life } from './machine.ts';
 
 /** What switches do to reports. */
-export type Obeyed = Obeys<'report', { 'reports late': true }>;
+export type ObeyedByReports = Obeys<'report', { 'reports late': true }>;
 
 /** Longer than a clone, and shorter than any timeout of such a call (`thrift_rpc_timeout_ms`). */
 export const LATE_REPORT_MS = 4_000;

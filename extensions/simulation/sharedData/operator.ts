@@ -14,7 +14,7 @@ import type { Address } from '../wire/network.ts';
 type Of<Kind> = Extract<SnapshotCommand, { do: Kind }>;
 
 /** The objects of a cluster, and what was seen of it last. */
-export interface Stock {
+export interface ClusterObjects {
   readonly objects: ObjectStore;
   readonly locations: Locations;
   readonly view: SharedDataView;
@@ -29,7 +29,11 @@ export interface Site {
 }
 
 /** Removes a part of a snapshot, or cuts it in half. Copies that lie on no volume stay whole. */
-export async function damage(stock: Stock, name: string, { part, how }: Of<'damageSnapshot'>): Promise<Outcome> {
+export async function damage(
+  stock: ClusterObjects,
+  name: string,
+  { part, how }: Of<'damageSnapshot'>,
+): Promise<Outcome> {
   const { objects, view } = stock;
   const [key] = view.bucket.folders.flatMap((folder) => {
     const start = folder.name === name ? folderOf(stock, folder.volume) : undefined;
@@ -43,7 +47,7 @@ export async function damage(stock: Stock, name: string, { part, how }: Of<'dama
 }
 
 /** Copies all files of a volume to another location. */
-export async function copy(stock: Stock, { volume, location }: Of<'copyVolume'>): Promise<Outcome> {
+export async function copy(stock: ClusterObjects, { volume, location }: Of<'copyVolume'>): Promise<Outcome> {
   const [from, to] = [folderOf(stock, volume), keyOf(stock.locations, location)];
   if (from === undefined) return { kind: 'refused', message: `Storage volume '${volume}' does not exist` };
   for (const { key } of from === to ? [] : await stock.objects.list(from))
@@ -60,7 +64,7 @@ export async function restoreFile(command: Of<'restore'>, names: SharedNames, cl
   return names.restore({ ...command, ...listed }, { properties: cluster.properties, heartbeatPorts }).file;
 }
 
-function folderOf({ locations, view }: Stock, volume: string): string | undefined {
+function folderOf({ locations, view }: ClusterObjects, volume: string): string | undefined {
   const location = view.catalog.volumes.find(({ name }) => name === volume)?.location;
   return location === undefined ? undefined : keyOf(locations, location);
 }

@@ -6,7 +6,7 @@ import type { Command, Outcome } from '../../../model/scenario.ts';
 import { type Restore, snapshotParts } from '../../../model/snapshot/commands.ts';
 import type { JobState } from '../../../model/snapshot/state.ts';
 import { expectAble } from './abilities.ts';
-import { copy, damage, restoreFile, type Site, type Stock } from './operator.ts';
+import { type ClusterObjects, copy, damage, restoreFile, type Site } from './operator.ts';
 import type { StoreFaults } from './storeFaults.ts';
 import { BUILTIN_VOLUME } from './volumes.ts';
 
@@ -34,7 +34,7 @@ export interface SharedCluster extends Partial<Pick<AsyncSession, 'prepare' | 'c
   breakOff(restoreFile: string, nth: number): Promise<void>;
   /** Receives whether a restore may leave metadata of which nothing is promised. */
   noteRestore(isSpoiled: boolean): void;
-  withStock(use: (stock: Stock) => Promise<Outcome>): Promise<Outcome>;
+  withStock(use: (stock: ClusterObjects) => Promise<Outcome>): Promise<Outcome>;
   /** Carries out a statement, or a command that only its clock has. */
   carryOut(command: Command): Promise<Outcome>;
 }

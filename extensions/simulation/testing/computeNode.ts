@@ -40,7 +40,7 @@ export async function computeNode(isBundled = false, store: 'memory' | 's3' = 'm
   const publish = async (
     id: number,
     newVersion: number,
-    changed: Partial<Lake.PublishRequest> = {},
+    changed: Partial<Lake.LakePublishRequest> = {},
     isSplit = isBundled,
   ) => {
     const usual = { tabletIds: [ONE, OTHER], baseVersion: newVersion - 1, newVersion, transactions: [own(id)] };

@@ -41,23 +41,27 @@ const stored = new Set(['table', 'rollup']);
 const twoJobs = [job('FINISHED'), job('FINISHED', '', '2')];
 
 /** What happens to a table with a rollup once a snapshot holds both, and the object that is deleted then. */
-export interface Alteration extends Moment {
+export interface AlteredMoment extends Moment {
   readonly lost: 'table' | 'rollup';
 }
 
 /** A job replaces the tablet of the table. */
-export const alteredOnce: Alteration = {
+export const alteredOnce: AlteredMoment = {
   tablets: [tablet({ id: 3 }), tablet({ id: 2 })],
   jobs: [job('FINISHED')],
   lost: 'table',
 };
 /** The same after an earlier job. */
-export const alteredTwice: Alteration = { ...alteredOnce, jobs: twoJobs };
+export const alteredTwice: AlteredMoment = { ...alteredOnce, jobs: twoJobs };
 /** Two jobs replace nothing. */
-export const twoRollups: Alteration = { tablets: [tablet({ id: 1 }), tablet({ id: 2 })], jobs: twoJobs, lost: 'table' };
+export const twoRollups: AlteredMoment = {
+  tablets: [tablet({ id: 1 }), tablet({ id: 2 })],
+  jobs: twoJobs,
+  lost: 'table',
+};
 
 /** The table keeps its own tablet. */
-export function rollupDropped(lost: Alteration['lost']): Alteration {
+export function rollupDropped(lost: AlteredMoment['lost']): AlteredMoment {
   return { command: { do: 'unmodelled', action: 'dropRollup', table: 't1' }, tablets: [tablet({ id: 1 })], lost };
 }
 
@@ -70,13 +74,13 @@ export function snapshotted(jobs: readonly StockedJob[] = []): readonly Moment[]
 }
 
 /** The moment after a deletion, while s1 is kept. */
-export function deletion({ lost, ...moment }: Alteration, by: CleanUp): Moment {
+export function deletion({ lost, ...moment }: AlteredMoment, by: CleanUp): Moment {
   const left = new Set([...stored].filter((key) => key !== lost));
   return { listed: ['s1'], stored: left, cleanUps: new Map([[lost, by]]), ...moment };
 }
 
 /** What is found after a snapshot, an alteration and a deletion. */
-export function afterSnapshot(alteration: Alteration, by: CleanUp): readonly Incident[] {
+export function afterSnapshot(alteration: AlteredMoment, by: CleanUp): readonly Incident[] {
   return found(...snapshotted(), deletion(alteration, by));
 }
 

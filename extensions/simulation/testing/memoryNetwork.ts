@@ -3,13 +3,13 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Address, Network } from '../wire/network.ts';
 
 /** A connection, and all that the other side has written to it. */
-export interface Line {
+export interface MemoryConnection {
   readonly connection: Duplex;
   readonly written: Buffer[];
 }
 
 /** A connection of which a test is the other side. */
-export function newLine(onWrite: (bytes: Buffer, connection: Duplex) => void = () => undefined): Line {
+export function newLine(onWrite: (bytes: Buffer, connection: Duplex) => void = () => undefined): MemoryConnection {
   const written: Buffer[] = [];
   const connection: Duplex = new Duplex({
     read: () => undefined,
@@ -55,7 +55,7 @@ export class MemoryNetwork implements Network {
   }
 
   /** Connects to a backend; undefined when nothing listens there. */
-  reach({ host, port }: Address): Line | undefined {
+  reach({ host, port }: Address): MemoryConnection | undefined {
     const server = this.#servers.get(`${host}:${port}`);
     if (server === undefined || server.signal.aborted) return undefined;
     const line = newLine();

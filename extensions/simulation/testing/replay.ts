@@ -5,7 +5,7 @@ import { realClock } from '../backends/clock.ts';
 import { Cursor } from '../wire/cursor.ts';
 import { i32, type ThriftType, text } from '../wire/thrift.ts';
 import { type Conversation, type Happening, perform } from './conversation.ts';
-import { type Line, MemoryNetwork, settled } from './memoryNetwork.ts';
+import { type MemoryConnection, MemoryNetwork, settled } from './memoryNetwork.ts';
 
 /** The name of the method that a message of Thrift is about, and what follows its head. */
 function opened(message: Buffer): { readonly name: string; readonly body: Cursor } {
@@ -40,7 +40,7 @@ export class Replay {
   readonly notOffered: string[] = [];
   readonly outcomes: Outcome[] = [];
   /** By their numbers in the recording. */
-  readonly lines = new Map<number, Line | undefined>();
+  readonly lines = new Map<number, MemoryConnection | undefined>();
 
   private constructor({ ports, happenings }: Conversation) {
     const answers = happenings.flatMap((each) =>

@@ -9,7 +9,7 @@ import { LargeSession } from '../replicas/large/session.ts';
 import { SteppedSession } from '../replicas/session.ts';
 import type { Setting } from '../replicas/setup.ts';
 import { SharedDataSession } from '../sharedData/session.ts';
-import type { Leader } from '../sharedData/stepped/leader.ts';
+import type { SteppedLeader } from '../sharedData/stepped/leader.ts';
 import { SteppedCluster } from '../sharedData/stepped/steppedCluster.ts';
 import { type Inspector, inspectAll, withFacts } from '../stepping/inspectors.ts';
 import { type Jvm, startJvm, unverified } from '../stepping/jvm.ts';
@@ -41,7 +41,7 @@ export class Instance {
   #config: Setting['config'] = new Map();
   #version = '';
   /** Of the latest scenario with shared data. */
-  #leader: Leader | undefined;
+  #leader: SteppedLeader | undefined;
 
   /**
    * Starts a JVM in place of the supervisor's last one.

@@ -25,7 +25,7 @@ const metaType = message({
 });
 
 /** One message of the protocol baidu_std. */
-export interface Frame extends Payload {
+export interface BrpcFrame extends Payload {
   readonly meta: ValueOf<typeof metaType>;
   readonly attachment: Buffer;
 }
@@ -45,7 +45,7 @@ export function serveBrpc(connection: Duplex, handle: BrpcHandler): void {
  * The next message.
  * @throws Malformed when there is none; `CutOff` only when more bytes could make it one
  */
-export function readFrame(cursor: Cursor): Frame {
+export function readFrame(cursor: Cursor): BrpcFrame {
   if (cursor.take(MAGIC.length).toString('latin1') !== MAGIC) throw new Malformed("this is not bRPC's baidu_std");
   const [size, metaSize] = [cursor.integer(4), cursor.integer(4)];
   const whole = new Cursor(cursor.take(size));
@@ -59,7 +59,7 @@ export function readFrame(cursor: Cursor): Frame {
 }
 
 /** The bytes of a message. */
-export function frameOf(meta: Frame['meta'], { body, attachment = Buffer.alloc(0) }: Payload): Buffer {
+export function frameOf(meta: BrpcFrame['meta'], { body, attachment = Buffer.alloc(0) }: Payload): Buffer {
   const metaBytes = metaType.encode({ ...meta, compression: 0, attachmentSize: attachment.length });
   const head = Buffer.alloc(12, MAGIC);
   head.writeUInt32BE(metaBytes.length + body.length + attachment.length, 4);

@@ -66,7 +66,7 @@ export const databaseObjects = [
 export type DatabaseObject = (typeof databaseObjects)[number];
 
 /** A change of the source. One that does not fit the source or its present state does nothing. */
-export type Change =
+export type SourceChange =
   | { readonly is: 'file'; readonly path: string; readonly bytes: number; readonly mode?: string }
   | { readonly is: 'link' | 'folder' | 'edit' | 'delete'; readonly path: string }
   | { readonly is: 'rename'; readonly path: string; readonly to: string }
@@ -81,7 +81,7 @@ export type Change =
   | { readonly is: 'null' | 'deleteRow' | 'sample' };
 
 /** The changes before each of several runs. */
-export type NightlyChanges = readonly (readonly Change[])[];
+export type NightlyChanges = readonly (readonly SourceChange[])[];
 
 /** From this size on, a file counts as large. */
 export const LARGE_BYTES = 3_000_000;
@@ -89,7 +89,7 @@ export const LARGE_BYTES = 3_000_000;
 /** A relative path that never climbs, since the kit writes there. */
 const path = matching('^(?!(.*/)?\\.{0,2}(/|$))[^\\u0000-\\u001f]+$', 250);
 
-export const changeSchema = tagged<Change, 'is'>('is', {
+export const changeSchema = tagged<SourceChange, 'is'>('is', {
   file: [
     'Writes a file, in place if it exists.',
     { path, bytes: between(0, 2 ** 26), mode: optional('In octal; 644 when absent.', matching('^[4-7][0-7]{2}$')) },
@@ -112,7 +112,7 @@ export const changeSchema = tagged<Change, 'is'>('is', {
   sample: ['Adds the `sample` of the job file.', {}],
 });
 
-const file = (name: string, bytes = 300, mode?: string): Change => ({
+const file = (name: string, bytes = 300, mode?: string): SourceChange => ({
   is: 'file',
   path: name,
   bytes,
@@ -129,7 +129,7 @@ const DEEP = 'projects/2019/customers/north/contracts/signed/scans/originals/by-
 function fixedFiles(laterNights: number): NightlyChanges {
   const drafts = Array.from({ length: laterNights }, (_, nth) => `draft${nth + 1}.txt`);
   const odd = ['My Documents/tax return.pdf', 'site/-rf', "it's #1 & 100% [ok]+.txt", 'résumé/Отчёт-日本語-😀.txt'];
-  const first: readonly Change[] = [
+  const first: readonly SourceChange[] = [
     ...['.env', 'site/.config/app.conf', ...odd, `${DEEP}/contract.pdf`, 'notes0.txt', ...drafts].map((name) =>
       file(name),
     ),
@@ -140,7 +140,7 @@ function fixedFiles(laterNights: number): NightlyChanges {
     { is: 'link', path: 'site/current' },
     { is: 'folder', path: 'uploads' },
   ];
-  const later = drafts.map((draft, nth): readonly Change[] => [
+  const later = drafts.map((draft, nth): readonly SourceChange[] => [
     { is: 'delete', path: draft },
     { is: 'rename', path: `notes${nth}.txt`, to: `notes${nth + 1}.txt` },
     { is: 'edit', path: nth === 0 ? 'video.mp4' : 'site/deploy.sh' },
@@ -152,11 +152,11 @@ function fixedFiles(laterNights: number): NightlyChanges {
 const fixedRows: NightlyChanges = [
   [
     ...['first', 'second', 'Grüße, Привет, 日本語', 'it\'s "quoted", \\ and;\n-- on\r\nlines\t ', '😀 𠮷'].map(
-      (value): Change => ({ is: 'text', value }),
+      (value): SourceChange => ({ is: 'text', value }),
     ),
     { is: 'binary', hex: Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0')).join('') },
     { is: 'null' },
-    ...databaseObjects.map((object): Change => ({ is: 'object', object })),
+    ...databaseObjects.map((object): SourceChange => ({ is: 'object', object })),
   ],
   [{ is: 'deleteRow' }],
   [{ is: 'deleteRow' }],
@@ -177,7 +177,7 @@ export const dataTraits = ['large', 'old', 'databases'] as const;
 export type DataTrait = (typeof dataTraits)[number];
 
 /** The changes that a job file leaves out altogether if it does not promise their sort, since a job may be unable to run on them. */
-const traitChanges: Partial<Record<Change['is'], { readonly trait: DataTrait; readonly sort: DataSort }>> = {
+const traitChanges: Partial<Record<SourceChange['is'], { readonly trait: DataTrait; readonly sort: DataSort }>> = {
   files: { trait: 'large', sort: 'many-files' },
   longTable: { trait: 'large', sort: 'long-tables' },
   longRow: { trait: 'large', sort: 'long-rows' },
@@ -189,7 +189,7 @@ const traitChanges: Partial<Record<Change['is'], { readonly trait: DataTrait; re
 export const omissibleSorts: readonly DataSort[] = Object.values(traitChanges).map(({ sort }) => sort);
 
 /** The trait that a change gives the data, if any. */
-export const traitOf = ({ is }: Change): DataTrait | undefined => traitChanges[is]?.trait;
+export const traitOf = ({ is }: SourceChange): DataTrait | undefined => traitChanges[is]?.trait;
 
 /** The changes without those of the sorts that are left out. */
 export function withoutSorts(nights: NightlyChanges, leftOut: Readonly<Record<string, string>> = {}): NightlyChanges {
@@ -264,7 +264,7 @@ function randomRowChanges(): fc.Arbitrary<NightlyChanges> {
     fc.record({ is: fc.constant('text' as const), value: textOf('ab 0\'"`\\%;,-\n\r\téßЖ日😀𠮷', 12) }),
     fc
       .uint8Array({ maxLength: 12 })
-      .map((bytes): Change => ({ is: 'binary', hex: Buffer.from(bytes).toString('hex') })),
+      .map((bytes): SourceChange => ({ is: 'binary', hex: Buffer.from(bytes).toString('hex') })),
     fc.record({ is: fc.constant('object' as const), object: fc.constantFrom(...databaseObjects) }),
     fc.oneof(
       fc.record({ is: fc.constant('longTable' as const), rows: fc.integer({ min: 1001, max: 20_000 }) }),
@@ -272,10 +272,13 @@ function randomRowChanges(): fc.Arbitrary<NightlyChanges> {
       fc.record({ is: fc.constant('database' as const), name: fc.constantFrom(...DATABASE_NAMES) }),
     ),
   );
-  return twoNights(added, fc.oneof(added, fc.constantFrom<Change>({ is: 'deleteRow' }, { is: 'null' })));
+  return twoNights(added, fc.oneof(added, fc.constantFrom<SourceChange>({ is: 'deleteRow' }, { is: 'null' })));
 }
 
-function twoNights(first: fc.Arbitrary<Change>, second: fc.Arbitrary<Change>): fc.Arbitrary<NightlyChanges> {
+function twoNights(
+  first: fc.Arbitrary<SourceChange>,
+  second: fc.Arbitrary<SourceChange>,
+): fc.Arbitrary<NightlyChanges> {
   const several = { minLength: 2, maxLength: 5 };
   return fc.tuple(fc.array(first, several), fc.array(second, several));
 }
@@ -298,7 +301,7 @@ export function fewerChanges(nights: NightlyChanges): readonly NightlyChanges[] 
 }
 
 /** The change in words. */
-export function describeChange(change: Change): string {
+export function describeChange(change: SourceChange): string {
   switch (change.is) {
     case 'file':
       return `write "${change.path}"`;

@@ -4,7 +4,7 @@
  */
 
 import type { SystemDriver } from '../scenarios/driver.ts';
-import type { Change, DataSort } from './data.ts';
+import type { DataSort, SourceChange } from './data.ts';
 
 /** The requests that a store can deny. */
 export type StoreRequest = 'put' | 'delete';
@@ -133,7 +133,7 @@ export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
   renewSource(days: number, fault?: SourceFault): Promise<number>;
   /** Has the next version, and those after it, differ by these changes. Gives false if it still has only its plain data. */
-  changeData(changes: readonly Change[]): unknown;
+  changeData(changes: readonly SourceChange[]): unknown;
   /** The kind of source, as a job file names it. */
   readonly source: string;
   /** The service of a compose file in whose container the job runs. */

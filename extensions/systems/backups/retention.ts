@@ -6,7 +6,7 @@
 import type { Backups, RetentionPromise } from './driver.ts';
 
 /** A week or a month. */
-export interface Period {
+export interface CalendarPeriod {
   readonly first: number;
   readonly last: number;
 }
@@ -16,7 +16,7 @@ export interface Tier {
   /** The member of the promise. */
   readonly name: string;
   readonly count: number;
-  periodOf(day: number): Period;
+  periodOf(day: number): CalendarPeriod;
   /** The earliest day whose period must still have a snapshot. */
   earliestOn(today: number): number;
 }
@@ -29,14 +29,14 @@ const DAY_MS = 86_400_000;
 /** Names with two digits for the year go wrong in 2100, so the clock stops leaping after so many days. */
 const LONGEST_CALENDAR = 24_000;
 
-function weekOf(day: number): Period {
+function weekOf(day: number): CalendarPeriod {
   // 1970 began on a Thursday.
   const first = day - ((day + 3) % 7);
   return { first, last: first + 6 };
 }
 
 /** The month of a day, or a month that lies so many after that one. */
-export function monthOf(day: number, later = 0): Period {
+export function monthOf(day: number, later = 0): CalendarPeriod {
   const date = new Date(day * DAY_MS);
   const startOf = (months: number) => Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + months) / DAY_MS;
   return { first: startOf(later), last: startOf(later + 1) - 1 };

@@ -22,14 +22,14 @@ import { adviceOfRows, type Harm, harmsIn, lossRowsIn, weaknessesOf } from './ha
 import { type Migration, migrationOf, needsSteps, stepsOf, undoingStepsOf } from './migration.ts';
 import { CLIENTS, latencyText, rateText } from './price.ts';
 import { isMergeable, nodesOf, nodesOutOfReach, type Proposal, saferFile, serviceOf } from './saferFile.ts';
-import { type Site, siteOf } from './site.ts';
+import { siteOf, type TrialSite } from './site.ts';
 import {
-  type Outcome,
   type Price,
   type Problem,
   smallestChange,
   type TrialOptions,
   Trials,
+  type TrialsOutcome,
   titleOf,
 } from './trials.ts';
 
@@ -38,7 +38,7 @@ const SHOWN_HARMS = 2;
 
 /** All that the trials have shown. */
 interface Tried {
-  readonly outcome: Outcome;
+  readonly outcome: TrialsOutcome;
   readonly trial?: Changes['trial'];
   /** What has gone wrong when the accepted proposals were rehearsed. */
   readonly problem?: Problem | undefined;
@@ -49,7 +49,7 @@ const NOT_TRIED: Tried = { outcome: { accepted: [], ended: [], stayed: new Map()
 /** How changes are sought. */
 export type ChangeOptions = TrialOptions & ChangeRequest;
 
-function instructionFor(site: Site, proposal: Proposal): string {
+function instructionFor(site: TrialSite, proposal: Proposal): string {
   const nodes = nodesOf(proposal);
   const where = nodes.length > 1 && nodes.length === site.cluster.nodes.length ? 'every node' : listed(nodes);
   if (proposal.place !== undefined) return `use ${proposal.title} ${proposal.place}`;
@@ -64,7 +64,7 @@ function instructionFor(site: Site, proposal: Proposal): string {
 }
 
 /** What would cost data if these proposals were applied without the steps of a migration. */
-function cautionsOf(site: Site, proposals: readonly Proposal[]): readonly string[] {
+function cautionsOf(site: TrialSite, proposals: readonly Proposal[]): readonly string[] {
   const erased = [...new Set(proposals.flatMap(nodesOf))].flatMap((node) =>
     [...foldersInContainer(site, node), ...foldersInMemory(site, node)].map(
       (folder) => `${writtenFolder(site, serviceOf(site, node), folder)} of ${node}`,
@@ -82,7 +82,7 @@ function oneForEachScenario(harms: readonly Harm[]): readonly Harm[] {
   return distinctBy(harms, (harm) => harm.name ?? harm);
 }
 
-function trialTable({ accepted, ended }: Outcome, before: Price, after: Price): Changes['trial'] {
+function trialTable({ accepted, ended }: TrialsOutcome, before: Price, after: Price): Changes['trial'] {
   const harms = oneForEachScenario(ended).slice(0, SHOWN_HARMS);
   const hasAvailability = before.availability !== after.availability;
   const cellsOf = ({ speed, availability = 'not measured' }: Price): readonly string[] => [
@@ -104,7 +104,7 @@ function trialTable({ accepted, ended }: Outcome, before: Price, after: Price): 
   ];
 }
 
-function remarksOnTrial({ accepted, ended }: Outcome): readonly string[] {
+function remarksOnTrial({ accepted, ended }: TrialsOutcome): readonly string[] {
   const others = oneForEachScenario(ended)
     .slice(SHOWN_HARMS)
     .map(({ when }) => when);
@@ -119,7 +119,7 @@ function remarksOnTrial({ accepted, ended }: Outcome): readonly string[] {
 }
 
 /** Why nothing is proposed against some harms. The kit says that no setting helps only where a record knows that. */
-function remarksOnRest(site: Site, rest: readonly Harm[], { stayed }: Outcome): readonly string[] {
+function remarksOnRest(site: TrialSite, rest: readonly Harm[], { stayed }: TrialsOutcome): readonly string[] {
   const { failoverLoses } = site.cluster.protocol.tuning ?? {};
   const isOfFailover = (harm: Harm): boolean =>
     failoverLoses !== undefined && `${weaknessesOf(harm, site.deployment)}` === 'too few copies';
@@ -142,7 +142,7 @@ function remarksOnRest(site: Site, rest: readonly Harm[], { stayed }: Outcome): 
 }
 
 async function tryOut(
-  site: Site,
+  site: TrialSite,
   harms: readonly Harm[],
   mergeable: (harm: Harm) => readonly Proposal[],
   options: TrialOptions,
@@ -162,7 +162,7 @@ async function tryOut(
 }
 
 /** No fault of a disk can be tried on data in memory, so the volume that replaces it comes with the syncs that the server lacks. */
-function proposalsAt(site: Site): readonly Proposal[] {
+function proposalsAt(site: TrialSite): readonly Proposal[] {
   const remedies = (site.cluster.protocol.tuning?.remedies(site.deployment) ?? []).flatMap((each) => each || []);
   const distinct = distinctBy(remedies, (each) => instructionFor(site, each));
   const volumes = volumesForMemory(site);
@@ -175,13 +175,17 @@ function proposalsAt(site: Site): readonly Proposal[] {
   ];
 }
 
-function remarkOnRehearsal({ accepted }: Outcome, { is, text }: Problem): string {
+function remarkOnRehearsal({ accepted }: TrialsOutcome, { is, text }: Problem): string {
   const result = is === 'not tried' ? 'could not be tried on' : 'is not safe to apply to';
   return `${titleOf(accepted)} ended the harm on empty volumes, but ${result} a deployment that has data: ${text}.`;
 }
 
 /** A change that needs steps is in no file, since somebody would merge that file without them. */
-function handover(site: Site, migration: Migration, fileName: string): Pick<Changes, 'file' | 'steps' | 'undoing'> {
+function handover(
+  site: TrialSite,
+  migration: Migration,
+  fileName: string,
+): Pick<Changes, 'file' | 'steps' | 'undoing'> {
   const { proposals } = migration;
   if (needsSteps(migration)) return { steps: stepsOf(site, migration), undoing: undoingStepsOf(site, migration) };
   const comment = [
@@ -192,7 +196,7 @@ function handover(site: Site, migration: Migration, fileName: string): Pick<Chan
   return { file: { name: fileName, text: saferFile(site, proposals, comment) } };
 }
 
-async function changesAt(site: Site, record: Searched, options: ChangeOptions): Promise<Changes> {
+async function changesAt(site: TrialSite, record: Searched, options: ChangeOptions): Promise<Changes> {
   const { deployment } = site;
   const harms = harmsIn(record, deployment.hasFailover);
   const all = proposalsAt(site);

@@ -4,10 +4,10 @@ import { isForData, memoryFoldersOf, normalized } from '../compose/copy/dataFold
 import { DATA_FOLDER, formForReader, writtenForm } from '../compose/file/asWritten.ts';
 import { escaped } from './launch.ts';
 import { nodesOf, type Proposal, serviceOf } from './saferFile.ts';
-import type { Site } from './site.ts';
+import type { TrialSite } from './site.ts';
 
 /** A data folder as the files write it. */
-export function writtenFolder({ sources }: Site, service: string, folder: string): string {
+export function writtenFolder({ sources }: TrialSite, service: string, folder: string): string {
   return formForReader(sources, folder, DATA_FOLDER, [service]) ?? escaped(folder);
 }
 
@@ -15,7 +15,7 @@ export function writtenFolder({ sources }: Site, service: string, folder: string
  * Whether a node has data in no volume, at a path that only an `env_file` gives. A file could mount a volume there only
  * by copying that value, and without the volume any change to the node would erase its data.
  */
-export function needsVolumeByHand(site: Site, node: string): boolean {
+export function needsVolumeByHand(site: TrialSite, node: string): boolean {
   return [...foldersInContainer(site, node), ...foldersInMemory(site, node)].some((folder) => {
     const place = [site.sources, folder, DATA_FOLDER, [serviceOf(site, node)]] as const;
     return formForReader(...place) !== writtenForm(...place);
@@ -23,13 +23,17 @@ export function needsVolumeByHand(site: Site, node: string): boolean {
 }
 
 /** An earlier change may have added a volume, and two folders must not share one. */
-function freeVolumeNames({ cluster }: Site, node: string, count: number): readonly string[] {
+function freeVolumeNames({ cluster }: TrialSite, node: string, count: number): readonly string[] {
   const taken = Object.keys(cluster.files.project.volumes ?? {});
   const names = Array.from({ length: taken.length + count }, (_, nth) => `${node}-kept-${nth + 1}`);
   return names.filter((name) => !taken.includes(name));
 }
 
-function volumesAt(site: Site, title: string, foldersOf: (node: string) => readonly string[]): Proposal | undefined {
+function volumesAt(
+  site: TrialSite,
+  title: string,
+  foldersOf: (node: string) => readonly string[],
+): Proposal | undefined {
   const { nodes, project } = site.cluster;
   // The replicas of one service would share a named volume.
   const mounts = nodes
@@ -62,24 +66,24 @@ function volumesAt(site: Site, title: string, foldersOf: (node: string) => reado
 }
 
 /** The data folders of a node that lie in memory, and so are empty after each restart. */
-export function foldersInMemory({ cluster, blueprint }: Site, node: string): readonly string[] {
+export function foldersInMemory({ cluster, blueprint }: TrialSite, node: string): readonly string[] {
   return memoryFoldersOf(cluster, node).filter((folder) => isForData(cluster, node, blueprint.images.volumes, folder));
 }
 
 /** The data folders of a node that lie in the container itself. Compose hands on even an anonymous volume. */
-export function foldersInContainer({ blueprint }: Site, node: string): readonly string[] {
+export function foldersInContainer({ blueprint }: TrialSite, node: string): readonly string[] {
   return blueprint.storage.disks.flatMap((disk) =>
     disk.node === node && disk.backing === 'container' ? disk.folder : [],
   );
 }
 
 /** For data that lies in memory. */
-export function volumesForMemory(site: Site): Proposal | undefined {
+export function volumesForMemory(site: TrialSite): Proposal | undefined {
   return volumesAt(site, 'a volume in place of the memory at', (node) => foldersInMemory(site, node));
 }
 
 /** For the data that would go with the old containers when Compose recreates them for these proposals. */
-export function volumesNeededBy(site: Site, proposals: readonly Proposal[]): Proposal | undefined {
+export function volumesNeededBy(site: TrialSite, proposals: readonly Proposal[]): Proposal | undefined {
   const recreated = proposals.flatMap(nodesOf);
   return volumesAt(site, 'a volume at', (node) => (recreated.includes(node) ? foldersInContainer(site, node) : []));
 }

@@ -9,15 +9,15 @@ import { commandsAmong, lex, type Token } from '../../../adapters/stdio/words.ts
 import { secretsOfUrls } from '../../../reports/redactor.ts';
 import { shellWord } from '../../../reports/shellWord.ts';
 import { passwordsOfCommand } from '../compose/file/secrets.ts';
-import type { Launch } from '../compose/file/written.ts';
+import type { WrittenLaunch } from '../compose/file/written.ts';
 
 /** A command as a compose file may write it. */
-type Command = NonNullable<Launch['command']>;
+type Command = NonNullable<WrittenLaunch['command']>;
 
 /** How a service is started. */
 export interface Start {
   /** As the files write it. */
-  readonly written: Launch;
+  readonly written: WrittenLaunch;
   /** The words that are run: those of the files with their variables resolved, or else those of the image. */
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
@@ -107,7 +107,7 @@ function withScriptAt(
  * The keys of a service that start its server with these further options. Undefined if something else starts the
  * server, such as a mounted script, if the command is not understood, or if the result would repeat a password.
  */
-export function withOptions(start: Start, program: RegExp, options: readonly string[]): Launch | undefined {
+export function withOptions(start: Start, program: RegExp, options: readonly string[]): WrittenLaunch | undefined {
   const { written, entrypoint, command, passwords } = start;
   const isServer = (word: string): boolean => new RegExp(`^(?:${program.source})$`).test(basename(word));
   const words = options.map(shellWord).join(' ');

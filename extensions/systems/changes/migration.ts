@@ -12,7 +12,7 @@ import { formForReader, forShell } from '../compose/file/asWritten.ts';
 import { containersOf } from '../compose/file/block.ts';
 import { foldersInContainer, volumesNeededBy, writtenFolder } from './containers.ts';
 import { nodesOf, type Proposal, saferFile, serviceOf } from './saferFile.ts';
-import type { Site } from './site.ts';
+import type { TrialSite } from './site.ts';
 
 /** All that it takes to apply some proposals. */
 export interface Migration {
@@ -29,7 +29,7 @@ export interface Migration {
   readonly savesOnStop: boolean;
 }
 
-export function migrationOf(site: Site, given: readonly Proposal[]): Migration {
+export function migrationOf(site: TrialSite, given: readonly Proposal[]): Migration {
   const volumes = [volumesNeededBy(site, given) ?? []].flat();
   return {
     proposals: [...given, ...volumes],
@@ -56,7 +56,7 @@ const timeoutOf = ({ savesOnStop }: Migration): readonly string[] => (savesOnSto
 const firstExport = (needs: readonly string[]): string => (needs.length > 0 ? ` First export ${listed(needs)}.` : '');
 
 /** The login stays in the reader's own variables, which Compose passes on by their names. */
-function stepOf(site: Site, { node, purpose, script, login, port }: NodeCommand): ChangeStep {
+function stepOf(site: TrialSite, { node, purpose, script, login, port }: NodeCommand): ChangeStep {
   const service = serviceOf(site, node);
   const containers = containersOf(site.cluster.files.project, service);
   const index = containers.length > 1 ? ['--index', String(containers.indexOf(node) + 1)] : [];
@@ -79,7 +79,7 @@ function upStep(migration: Migration): ChangeStep {
 }
 
 /** The steps that take a folder out of the old container, and put it into the new one. */
-function copyingSteps(site: Site, { service, folder }: Migration['copied'][number], nth: number) {
+function copyingSteps(site: TrialSite, { service, folder }: Migration['copied'][number], nth: number) {
   const written = writtenFolder(site, service, folder);
   const { word, variables } = forShell(written.replaceAll('$$', ''));
   const isFixed = variables.length === 0;
@@ -100,7 +100,7 @@ function copyingSteps(site: Site, { service, folder }: Migration['copied'][numbe
 }
 
 /** The steps that apply a migration. */
-export function stepsOf(site: Site, migration: Migration): readonly ChangeStep[] {
+export function stepsOf(site: TrialSite, migration: Migration): readonly ChangeStep[] {
   const { proposals, copied, before } = migration;
   const prepare = before.map((each) => stepOf(site, each));
   const edit = { text: 'Only now, merge these lines into your compose file.', lines: saferFile(site, proposals) };
@@ -122,7 +122,7 @@ export function stepsOf(site: Site, migration: Migration): readonly ChangeStep[]
 }
 
 /** The steps that take a migration back. */
-export function undoingStepsOf(site: Site, migration: Migration): readonly ChangeStep[] {
+export function undoingStepsOf(site: TrialSite, migration: Migration): readonly ChangeStep[] {
   const { volumes, beforeUndoing } = migration;
   const edit =
     volumes.length === 0

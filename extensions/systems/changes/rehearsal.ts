@@ -3,7 +3,7 @@
 import { shellWord } from '../../../reports/shellWord.ts';
 import { type NodeCommand, PORT_VARIABLE } from '../clients/settings/tuning.ts';
 import { applied, unionOf } from '../compose/file/applied.ts';
-import type { Cluster } from '../compose/file/cluster.ts';
+import type { DeclaredCluster } from '../compose/file/cluster.ts';
 import { changeSteps, type RunbookStep, type Runbooks } from '../compose/file/runbooks.ts';
 import type { Migration } from './migration.ts';
 import type { Proposal } from './saferFile.ts';
@@ -19,14 +19,14 @@ export const UNDOING = 'taking it back';
  * The cluster still has the flaws that the change is to end. They must not end the rehearsal, which only asks whether
  * the data stays and the store serves again.
  */
-function withoutKnownFlaws(cluster: Cluster, proposals: readonly Proposal[]): Cluster {
+function withoutKnownFlaws(cluster: DeclaredCluster, proposals: readonly Proposal[]): DeclaredCluster {
   const block = { ...cluster.block };
   for (const key of ['budget', 'isolation']) Reflect.deleteProperty(block, key);
   const hasStaleReads = proposals.some(({ against }) => against.includes('stale reads'));
   return { ...cluster, block: hasStaleReads ? { ...block, staleReads: true } : block };
 }
 
-function commandStep(cluster: Cluster, { node, purpose, script, login, port }: NodeCommand): RunbookStep {
+function commandStep(cluster: DeclaredCluster, { node, purpose, script, login, port }: NodeCommand): RunbookStep {
   const exports = Object.entries(login).map(([name, part]) => `export ${name}=${shellWord(cluster.login[part] ?? '')}`);
   if (port !== undefined) exports.push(`export ${PORT_VARIABLE}=${port}`);
   return { step: { text: `on ${node}, ${purpose}` }, action: { service: node, run: [...exports, script].join('\n') } };
@@ -37,10 +37,10 @@ function commandStep(cluster: Cluster, { node, purpose, script, login, port }: N
  * @throws DataError if Compose refuses the merged files.
  */
 export async function rehearsalOf(
-  given: Cluster,
+  given: DeclaredCluster,
   { proposals, volumes, copied, before, beforeUndoing }: Migration,
   fileOf: (proposals: readonly Proposal[]) => string,
-): Promise<{ readonly cluster: Cluster; readonly runbooks: Runbooks }> {
+): Promise<{ readonly cluster: DeclaredCluster; readonly runbooks: Runbooks }> {
   const cluster = withoutKnownFlaws(given, proposals);
   const changed = await applied(cluster, fileOf(proposals));
   const undone = volumes.length === 0 ? cluster : await applied(cluster, fileOf(volumes));

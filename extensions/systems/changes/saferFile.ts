@@ -10,10 +10,10 @@ import { passwordsOfCommand } from '../compose/file/secrets.ts';
 import { viewOf } from '../compose/file/view.ts';
 import { writtenVariable } from '../compose/file/written.ts';
 import { escaped, hasPassword, withOptions } from './launch.ts';
-import type { Site } from './site.ts';
+import type { TrialSite } from './site.ts';
 
 /** The services as the files write them, and as Compose has resolved them. */
-type Services = Pick<Site, 'cluster' | 'starts'>;
+type Services = Pick<TrialSite, 'cluster' | 'starts'>;
 
 type Keys = Readonly<Record<string, unknown>>;
 

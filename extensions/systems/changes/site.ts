@@ -3,7 +3,7 @@
 import type { Deployment } from '../clients/settings/tuning.ts';
 import { type Source, sourcesIn } from '../compose/file/asWritten.ts';
 import { hasFailover, isSharded } from '../compose/file/block.ts';
-import type { Cluster } from '../compose/file/cluster.ts';
+import type { DeclaredCluster } from '../compose/file/cluster.ts';
 import { passwordsOfCommand } from '../compose/file/secrets.ts';
 import { viewOf } from '../compose/file/view.ts';
 import { writtenLaunches } from '../compose/file/written.ts';
@@ -13,8 +13,8 @@ import type { Blueprint } from '../compose/stack.ts';
 import type { Start } from './launch.ts';
 
 /** A compose file whose cluster has run. */
-export interface Site {
-  readonly cluster: Cluster;
+export interface TrialSite {
+  readonly cluster: DeclaredCluster;
   readonly blueprint: Blueprint;
   readonly deployment: Deployment;
   /** By node. Undefined where Compose cannot tell how the files write a command. */
@@ -41,7 +41,7 @@ function deploymentOf({ blueprint: { cluster }, settings, leader, quorum = 1 }: 
 }
 
 /** Asks Compose and the engine, but starts nothing. */
-export async function siteOf(copy: FirstCopy): Promise<Site> {
+export async function siteOf(copy: FirstCopy): Promise<TrialSite> {
   const { blueprint } = copy;
   const { cluster, engine, images } = blueprint;
   const writtenOf = await writtenLaunches(cluster.files);

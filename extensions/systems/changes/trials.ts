@@ -20,7 +20,7 @@ import { type Migration, migrationOf } from './migration.ts';
 import { availabilityOf, type Speed, speedOf } from './price.ts';
 import { APPLYING, rehearsalOf, UNDOING } from './rehearsal.ts';
 import { nodesOf, type Proposal, saferFile } from './saferFile.ts';
-import type { Site } from './site.ts';
+import type { TrialSite } from './site.ts';
 
 /** A harm may stay away once by chance. */
 const REPEATS = 2;
@@ -78,7 +78,7 @@ export class Trials {
   #open: { readonly file: string; readonly bench: Promise<Bench> } | undefined;
 
   constructor(
-    private readonly site: Site,
+    private readonly site: TrialSite,
     private readonly options: TrialOptions,
   ) {}
 
@@ -190,7 +190,7 @@ function problemOfFailure(error: unknown): Problem {
 }
 
 /** The result of the trials. */
-export interface Outcome {
+export interface TrialsOutcome {
   readonly accepted: readonly Proposal[];
   /** The harms that stay away with all accepted proposals. */
   readonly ended: readonly Harm[];
@@ -207,7 +207,7 @@ export async function smallestChange(
   proposalsFor: (harm: Harm) => readonly Proposal[],
   trials: Pick<Trials, 'problemWith'>,
   isOver: () => boolean,
-): Promise<Outcome> {
+): Promise<TrialsOutcome> {
   let accepted: readonly Proposal[] = [];
   const helped: Harm[] = [];
   const stayed = new Map<Harm, { proposals: readonly Proposal[]; problem: Problem }>();

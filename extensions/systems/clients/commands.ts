@@ -36,7 +36,7 @@ export const commandsMembers = {
 };
 
 /** Starts a shell command with further variables. */
-export type Launch = (command: string, variables: Readonly<Record<string, string>>) => Running;
+export type StartCommand = (command: string, variables: Readonly<Record<string, string>>) => Running;
 
 /** The values by their ids. Without values, they are empty. */
 export type Listing = ReadonlyMap<string, string>;
@@ -67,12 +67,12 @@ export class CommandClient implements CommandCalls {
   /** @param patienceMs how long a command may take to start or to end. */
   constructor(
     private readonly commands: Commands,
-    private readonly launch: Launch,
+    private readonly launch: StartCommand,
     private readonly patienceMs: number,
   ) {}
 
   /** A client for further processes of the same commands, which are known to work. Whatever those do is no mistake. */
-  beside(launch: Launch): CommandClient {
+  beside(launch: StartCommand): CommandClient {
     const client = new CommandClient(this.commands, launch, this.patienceMs);
     Object.assign(client.#hasWorked, { write: true, end: true, read: true });
     return client;

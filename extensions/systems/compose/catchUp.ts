@@ -6,10 +6,10 @@ import { retry } from '../../host/processes/attempts.ts';
 import { withoutCatchUp } from '../clients/catchUp.ts';
 import type { CatchUp, Client } from '../clients/client.ts';
 import { isSharded } from './file/block.ts';
-import type { Cluster } from './file/cluster.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
 
 /** A server or a login that does not allow them costs no verdict. The certificate gives the reason. */
-export async function catchUpOf({ block, nodeEndpoints }: Cluster, client: Client): Promise<CatchUp> {
+export async function catchUpOf({ block, nodeEndpoints }: DeclaredCluster, client: Client): Promise<CatchUp> {
   if (isSharded(block)) return {};
   const { catchUp: prepare } = client;
   if (prepare === undefined) return withoutCatchUp(`the client ${block.client} does not see how nodes catch up`);

@@ -3,16 +3,16 @@
 import type { ClientOptions } from '../clients/client.ts';
 import type { OpenClient } from '../clients/protocol.ts';
 import { serviceIn } from './file/block.ts';
-import type { Endpoint } from './file/cluster.ts';
+import type { ServicePort } from './file/cluster.ts';
 import type { Stack } from './stack.ts';
 
 /** Who takes the writes. */
-export type Roles = Pick<ClientOptions, 'leader' | 'failover'>;
+export type WriteRoles = Pick<ClientOptions, 'leader' | 'failover'>;
 
-const namesOf = (endpoints: readonly Endpoint[]) => endpoints.map(({ name }) => name);
+const namesOf = (endpoints: readonly ServicePort[]) => endpoints.map(({ name }) => name);
 
 /** The client gets the whole block, in which it finds its own keys. */
-export function openClient(stack: Stack, { leader, failover }: Roles): Promise<OpenClient> {
+export function openClient(stack: Stack, { leader, failover }: WriteRoles): Promise<OpenClient> {
   const { protocol, block, login, nodeEndpoints, entry, locators } = stack.blueprint.runbooks.whole;
   const { user, password, database } = login;
   const servers = { nodes: namesOf(nodeEndpoints), entry: namesOf(entry), addresses: stack.ports };

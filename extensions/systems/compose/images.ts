@@ -14,8 +14,8 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { accepting, persistently } from '../../host/containers/attempts.ts';
 import type { Engine, Lease } from '../../host/containers/engine.ts';
 import { type ImageVolumes, isWithin, normalized, staysEmpty, unmountedDataOf } from './copy/dataFolders.ts';
-import type { Cluster } from './file/cluster.ts';
-import { type Service, type Settings, without } from './file/project.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
+import { type OtherSettings, type Service, without } from './file/project.ts';
 import { withoutPasswords } from './file/secrets.ts';
 
 /** Tells the user of a step that may take long. */
@@ -75,7 +75,10 @@ export async function toolImage(engine: Engine): Promise<string> {
 }
 
 /** An engine without BuildKit knows no `dockerfile_inline`, so that text is put into a file for the time of the work. */
-async function withDockerfile(settings: Settings, work: (settings: Settings) => Promise<void>): Promise<void> {
+async function withDockerfile(
+  settings: OtherSettings,
+  work: (settings: OtherSettings) => Promise<void>,
+): Promise<void> {
   const { dockerfile_inline: text, ...others } = settings;
   if (typeof text !== 'string') return work(settings);
   const folder = await mkdtemp(join(tmpdir(), 'tabletproof-'));
@@ -88,7 +91,13 @@ async function withDockerfile(settings: Settings, work: (settings: Settings) => 
 }
 
 /** The user's tags and caches are left alone: the image gets a name of the kit's, and goes when the kit ends. */
-async function build(engine: Engine, { files, project }: Cluster, lease: Lease, name: string, service: Service) {
+async function build(
+  engine: Engine,
+  { files, project }: DeclaredCluster,
+  lease: Lease,
+  name: string,
+  service: Service,
+) {
   const image = `${lease.name}-${name}`.toLowerCase();
   const settings = { ...without(service.build ?? {}, ['tags', 'cache_to']), labels: lease.labels };
   await withDockerfile(settings, (complete) => {
@@ -103,7 +112,7 @@ async function build(engine: Engine, { files, project }: Cluster, lease: Lease, 
 
 async function pull(
   engine: Engine,
-  { files, nodes }: Cluster,
+  { files, nodes }: DeclaredCluster,
   name: string,
   { image, platform, pull_policy }: Service,
 ) {
@@ -122,7 +131,7 @@ async function pull(
  * @param before those of the same cluster before a file was applied. They are not built again.
  * @throws TargetError with the service and the cause.
  */
-export async function imagesOf(engine: Engine, cluster: Cluster, before?: Images): Promise<Images> {
+export async function imagesOf(engine: Engine, cluster: DeclaredCluster, before?: Images): Promise<Images> {
   const services = Object.entries(cluster.project.services);
   const names = new Map<string, string>();
   const built = new Map(before?.built);

@@ -11,7 +11,7 @@ import type { Lease } from '../../host/containers/engine.ts';
 import { COPY_LABEL } from '../../host/containers/removal.ts';
 import { durations } from '../../host/durations.ts';
 import { CLOSED_BRIDGE, fixedNetworks, nameInEngine } from './copy/rewrite.ts';
-import type { Cluster } from './file/cluster.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
 
 const isInUse = (error: unknown): boolean => /overlaps/i.test(messageOf(error));
 
@@ -37,7 +37,7 @@ async function whileKitHoldsSubnet(docker: Docker, lease: Lease, create: () => P
  * They are removed with the lease.
  * @throws Error with the network and the cause.
  */
-export async function createFixedNetworks(docker: Docker, lease: Lease, cluster: Cluster): Promise<void> {
+export async function createFixedNetworks(docker: Docker, lease: Lease, cluster: DeclaredCluster): Promise<void> {
   for (const [name, subnets] of fixedNetworks(cluster)) {
     const Config = subnets.map(({ subnet = '', ip_range, gateway, aux_addresses }) => ({
       Subnet: subnet,

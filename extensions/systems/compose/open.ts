@@ -19,13 +19,13 @@ import { type Obstacles, obstaclesIn } from './abilities.ts';
 import { layoutOf } from './backup/layout.ts';
 import { backupService } from './backup/open.ts';
 import { catchUpOf } from './catchUp.ts';
-import { openClient, type Roles } from './clients.ts';
+import { openClient, type WriteRoles } from './clients.ts';
 import { jobsOf } from './copies.ts';
 import { notesOn } from './copy/notes.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { faultsOn } from './faults.ts';
 import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
-import { type Cluster, clusterIn } from './file/cluster.ts';
+import { clusterIn, type DeclaredCluster } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { restartsOf } from './file/restartPolicy.ts';
 import { type Runbooks, runbooksOf } from './file/runbooks.ts';
@@ -54,24 +54,24 @@ export async function preparedEngine(): Promise<Pick<Blueprint, 'engine' | 'tool
 }
 
 /** @param first the blueprint of another copy of the same files, whose images are not built again. */
-async function blueprintOf(cluster: Cluster, first?: Blueprint, given?: Runbooks): Promise<Blueprint> {
+async function blueprintOf(cluster: DeclaredCluster, first?: Blueprint, given?: Runbooks): Promise<Blueprint> {
   const runbooks = given ?? (await runbooksOf(cluster));
   [cluster, ...runbooks.stages].forEach(expectOrdinaryMounts);
   await cluster.protocol.library?.load().catch(asTargetError);
   const prepared = await preparedEngine();
   const { engine } = prepared;
-  async function materialsOf(stage: Cluster, before?: Materials): Promise<Materials> {
+  async function materialsOf(stage: DeclaredCluster, before?: Materials): Promise<Materials> {
     const images = await imagesOf(engine, stage, (before ?? first)?.images);
     return { images, storage: storageFor(stage, images.volumes, before?.storage, images.declaredVolumes) };
   }
   const materials = await materialsOf(runbooks.whole);
-  const stages = new Map<Cluster, Materials>();
+  const stages = new Map<DeclaredCluster, Materials>();
   for (const stage of runbooks.stages) stages.set(stage, await materialsOf(stage, materials));
   return { cluster, runbooks, ...materials, stages, ...prepared };
 }
 
 /** The members of the driver that the block declares. */
-function declarationsOf(cluster: Cluster) {
+function declarationsOf(cluster: DeclaredCluster) {
   const { block, nodes } = cluster;
   const { writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
   return {
@@ -93,7 +93,7 @@ function declarationsOf(cluster: Cluster) {
 }
 
 /** Why the driver may lack each optional member. Reports would otherwise advise adding it, which a compose file cannot. */
-function lackingMembers({ block }: Cluster): Readonly<Record<string, string>> {
+function lackingMembers({ block }: DeclaredCluster): Readonly<Record<string, string>> {
   const client = `the client ${block.client}`;
   return {
     readNode: block.ownCopies === false ? 'ownCopies is false' : `${client} cannot read the copy of a single node`,
@@ -132,7 +132,7 @@ function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient) {
 export type ComposeDriver = Store & Partial<Replicated>;
 
 /** Where a procedure may move the leader, the client follows it, although the driver names the roles that it began with. */
-async function clientFor(stack: Stack, roles: Roles, operator: ComposeOperator) {
+async function clientFor(stack: Stack, roles: WriteRoles, operator: ComposeOperator) {
   const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
   const hasLeader = roles.leader !== undefined || roles.failover === true;
   const canAsk = protocol.leadership === 'primary' && nodeEndpoints.length > 0 && locatorsIn(block).length === 0;
@@ -168,7 +168,7 @@ export type ComposeSystem = OpenSystem<ComposeDriver> & {
   readonly seen: { first?: FirstCopy };
 };
 
-async function settingsOf({ nodeEndpoints }: Cluster, client: Client): Promise<FirstCopy['settings']> {
+async function settingsOf({ nodeEndpoints }: DeclaredCluster, client: Client): Promise<FirstCopy['settings']> {
   const told = nodeEndpoints.map(async ({ name }) => {
     const settings = await client.settingsOf?.(name).catch(() => undefined);
     return [name, settings ?? {}] as const;
@@ -242,7 +242,7 @@ async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen
  * Gives the function that opens copies of a cluster which has these procedures in place of its own.
  * @param first the blueprint of an earlier copy.
  */
-export async function loadWithRunbooks(cluster: Cluster, runbooks: Runbooks, first: Blueprint) {
+export async function loadWithRunbooks(cluster: DeclaredCluster, runbooks: Runbooks, first: Blueprint) {
   const blueprint = await blueprintOf(cluster, first, runbooks);
   return () => openCopy(() => startEmpty(blueprint), {}).catch(asTargetError);
 }

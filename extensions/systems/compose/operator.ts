@@ -4,11 +4,11 @@ import type { Client } from '../clients/client.ts';
 import { type FindLeader, remembering, selfDeclaredLeader } from '../clients/routing.ts';
 import { type Operator, type Procedure, procedures, type StepFunction } from '../stores/driver/procedures.ts';
 import type { Disk } from './copy/storage.ts';
-import type { Change, RunbookStep } from './file/runbooks.ts';
+import type { RolloutStep, RunbookStep } from './file/runbooks.ts';
 import type { Stack } from './stack.ts';
 
 /** Compose gives no other sign of what it has done than its success. */
-function proofOf({ to, stopped, started }: Change, lost: readonly Disk[]): string {
+function proofOf({ to, stopped, started }: RolloutStep, lost: readonly Disk[]): string {
   const told = started.map((service) => {
     const { image } = to.project.services[service] ?? {};
     const folders = lost.flatMap(({ node, folder }) => (node === service ? folder : [])).join(' and ');

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Progress } from './progress.ts';
+import { StartProgress } from './progress.ts';
 
 /** The start of a node `db`, whose log and clock the test drives. */
 function starting() {
   const state = { text: '', ends: 0, nowMs: 0 };
-  const progress = new Progress(
+  const progress = new StartProgress(
     async () => [{ name: 'db', text: state.text }],
     () => new Map([['db', state.ends]]),
     () => state.nowMs,

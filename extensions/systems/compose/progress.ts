@@ -10,7 +10,7 @@ import { durations } from '../../host/durations.ts';
 const gistOf = (line: string): string => line.replace(/[\da-f]*\d[\da-f]*/gi, '').replace(/\s+/g, ' ');
 
 /** The start of one copy. */
-export class Progress {
+export class StartProgress {
   readonly #said = new Set<string>();
   readonly #beganMs: number;
   #newsMs: number;

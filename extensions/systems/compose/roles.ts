@@ -7,17 +7,17 @@
 import { durations } from '../../host/durations.ts';
 import type { Client } from '../clients/client.ts';
 import { seconds } from '../history/run.ts';
-import type { Roles } from './clients.ts';
+import type { WriteRoles } from './clients.ts';
 import type { Faults } from './faults.ts';
 import { ANY_NODE, hasFailover, isSharded } from './file/block.ts';
-import type { Cluster } from './file/cluster.ts';
-import { View, viewOf } from './file/view.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
+import { CachedServiceView, viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
 import { soleLeader } from './startup.ts';
 
 /** The roles, with what was assumed about them. */
-export interface Design {
-  readonly roles: Roles;
+export interface AssumedRoles {
+  readonly roles: WriteRoles;
   /** Absent if the cluster is sharded. */
   readonly quorum?: number;
   /** The node that was found to lead, and is only assumed to do so for good. */
@@ -25,7 +25,7 @@ export interface Design {
   readonly notes: readonly string[];
 }
 
-async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quorum'>> {
+async function rolesOf(stack: Stack, client: Client): Promise<Omit<AssumedRoles, 'quorum'>> {
   const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
   const declared = block.leader === ANY_NODE ? undefined : block.leader;
   const hasReplicas = protocol.leadership !== 'none' && nodeEndpoints.length > 0;
@@ -39,14 +39,17 @@ async function rolesOf(stack: Stack, client: Client): Promise<Omit<Design, 'quor
 }
 
 /** The services beside the nodes that elect their leader. */
-function votersOf({ project, protocol, nodes, locators }: Cluster): readonly string[] {
+function votersOf({ project, protocol, nodes, locators }: DeclaredCluster): readonly string[] {
   const isVoter = (name: string) =>
     locators.some(({ service }) => service === name) || protocol.recognition.isVoter?.(viewOf(project, name));
   return Object.keys(project.services).filter((name) => !nodes.includes(name) && isVoter(name));
 }
 
 /** Whether one of two nodes must be able to go on alone, with what was assumed about the voters. */
-export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; readonly notes: readonly string[] } {
+export function votingOf(cluster: DeclaredCluster): {
+  readonly outsideVoters: boolean;
+  readonly notes: readonly string[];
+} {
   const { block, nodes } = cluster;
   const voters = hasFailover(block) && !isSharded(block) ? votersOf(cluster) : [];
   const isAssumed = block.outsideVoters === undefined && nodes.length === 2 && voters.length > 0;
@@ -60,11 +63,13 @@ export function votingOf(cluster: Cluster): { readonly outsideVoters: boolean; r
 }
 
 /** The longest that a restart or an election may take. The default leaves room for the waits that the file has set up. */
-export function settlingOf({ block, project, protocol }: Cluster): {
+export function settlingOf({ block, project, protocol }: DeclaredCluster): {
   readonly settleMs: number;
   readonly notes: readonly string[];
 } {
-  const setup = (block.setup ?? []).map(({ service, run }) => new View(project, service, { command: [run].flat() }));
+  const setup = (block.setup ?? []).map(
+    ({ service, run }) => new CachedServiceView(project, service, { command: [run].flat() }),
+  );
   const services = Object.keys(project.services).map((name) => viewOf(project, name));
   const waits = protocol.recognition.waitsMs?.([...services, ...setup]) ?? [];
   const waitMs = Math.min(Math.max(0, ...waits), durations.compose.longestTimerMs);
@@ -76,7 +81,7 @@ export function settlingOf({ block, project, protocol }: Cluster): {
 }
 
 /** Waits until the nodes have their roles. */
-export async function designOf(stack: Stack, client: Client): Promise<Design> {
+export async function designOf(stack: Stack, client: Client): Promise<AssumedRoles> {
   const { block, protocol, nodes } = stack.blueprint.cluster;
   if (isSharded(block)) return { roles: {}, notes: [] };
   const found = await rolesOf(stack, client);

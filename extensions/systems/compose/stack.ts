@@ -27,15 +27,15 @@ import { heldServices, holderOf, namesOf, type Rewritten, rewrite } from './copy
 import type { Disk, Storage } from './copy/storage.ts';
 import { createFilesVolume, Disks, type SeedVolume } from './disks.ts';
 import type { Command } from './file/block.ts';
-import type { Cluster } from './file/cluster.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
 import { without } from './file/project.ts';
 import { isRestarted } from './file/restartPolicy.ts';
-import type { Change, Runbooks } from './file/runbooks.ts';
+import type { RolloutStep, Runbooks } from './file/runbooks.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import { Firewall } from './firewall.ts';
 import type { Images } from './images.ts';
 import { createFixedNetworks } from './networks.ts';
-import { Progress } from './progress.ts';
+import { StartProgress } from './progress.ts';
 import { Revivals } from './revivals.ts';
 import { Server } from './server.ts';
 
@@ -54,10 +54,10 @@ export interface Materials {
 /** All that the copies of a cluster have in common. Its own materials cover the services that procedures add, too. */
 export interface Blueprint extends Materials {
   /** The cluster as it is started. */
-  readonly cluster: Cluster;
+  readonly cluster: DeclaredCluster;
   readonly runbooks: Runbooks;
   /** For the cluster after each file that a procedure applies. */
-  readonly stages: ReadonlyMap<Cluster, Materials>;
+  readonly stages: ReadonlyMap<DeclaredCluster, Materials>;
   readonly engine: Engine;
   readonly toolImage: string;
   readonly obstacles: Obstacles;
@@ -77,7 +77,7 @@ export class Stack implements Resource {
     const container = await this.containerOf(service);
     await (this.#servers.get(service)?.start() ?? persistently(() => container.start()).catch(accepting(304)));
   });
-  readonly progress = new Progress(
+  readonly progress = new StartProgress(
     () => this.logs(),
     () => new Map([...this.#servers].map(([node, { ends }]) => [node, ends])),
   );
@@ -178,7 +178,7 @@ export class Stack implements Resource {
    * Shuts services down, and starts services by the settings of an applied file, as `docker compose up` would.
    * Gives the disks that it has emptied, since the file would have lost their data with the old containers.
    */
-  async apply({ to, stopped, started, copied = [] }: Change): Promise<readonly Disk[]> {
+  async apply({ to, stopped, started, copied = [] }: RolloutStep): Promise<readonly Disk[]> {
     const materials = this.blueprint.stages.get(to) ?? this.blueprint;
     const next = this.#rewritten(to, materials);
     const { services, volumes } = this.#file;
@@ -289,7 +289,7 @@ export class Stack implements Resource {
     return this.#closed;
   }
 
-  #rewritten(cluster: Cluster, { storage, images }: Materials): Rewritten {
+  #rewritten(cluster: DeclaredCluster, { storage, images }: Materials): Rewritten {
     const [{ name, labels }, { toolImage, obstacles }] = [this.#lease, this.blueprint];
     const [hasFirewall, filesFolder] = [obstacles.firewall === undefined, this.#filesFolder];
     return rewrite(cluster, storage, { name, labels, images: images.names, toolImage, hasFirewall, filesFolder });

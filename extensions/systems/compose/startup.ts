@@ -5,7 +5,7 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { durations } from '../../host/durations.ts';
 import { type Client, NoRole, type Operations } from '../clients/client.ts';
 import type { Command } from './file/block.ts';
-import type { Cluster } from './file/cluster.ts';
+import type { DeclaredCluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
 import { viewOf } from './file/view.ts';
 import type { Stack } from './stack.ts';
@@ -53,13 +53,13 @@ async function expectAlive(stack: Stack): Promise<void> {
 }
 
 /** The proxies and voters. */
-function partnersOf({ nodes, entry, locators, block }: Cluster): readonly string[] {
+function partnersOf({ nodes, entry, locators, block }: DeclaredCluster): readonly string[] {
   const used = [...entry, ...locators].map(({ service }) => service);
   return [...used, ...Object.keys(block.sides ?? {})].filter((name) => !nodes.includes(name));
 }
 
 /** The services beside the nodes without which the cluster hardly forms: those, and jobs in a node's image. */
-function helpersOf(cluster: Cluster): readonly string[] {
+function helpersOf(cluster: DeclaredCluster): readonly string[] {
   const { project, nodes } = cluster;
   const imageOf = (name: string) => viewOf(project, name).image;
   const jobs = Object.keys(project.services).filter((name) => nodes.some((node) => imageOf(node) === imageOf(name)));
@@ -75,7 +75,7 @@ async function revivePartners(stack: Stack): Promise<void> {
 }
 
 /** Whether the client can reach no proxy, or none of the services that name the leader. */
-function isCutOff({ entry, locators }: Cluster, failed: readonly string[]): boolean {
+function isCutOff({ entry, locators }: DeclaredCluster, failed: readonly string[]): boolean {
   return [entry, locators].some((all) => all.length > 0 && all.every(({ service }) => failed.includes(service)));
 }
 

@@ -12,7 +12,7 @@ export interface DriverFile {
 }
 
 /** What the process in the namespaces does, for one system after the other. */
-export interface Service {
+export interface DriverService {
   open(file: DriverFile, wanted: Wanted, ...size: [number?]): Promise<{ values: Members; methods: readonly string[] }>;
   call(method: string, ...args: unknown[]): Promise<unknown>;
   logs(): Promise<readonly ProgramLog[]>;
@@ -21,7 +21,7 @@ export interface Service {
 }
 
 /** A call of the service. */
-export type Request = readonly [id: number, method: keyof Service, args: readonly unknown[]];
+export type ServiceCall = readonly [id: number, method: keyof DriverService, args: readonly unknown[]];
 
 /** An answer, or news. */
 export type Notice =

@@ -11,7 +11,7 @@ import { endOf } from '../../host/processes/output.ts';
 import { type Exit, Scope } from '../../host/processes/scope.ts';
 import { secret } from '../../host/processes/secrets.ts';
 import { DriverError, within } from '../history/run.ts';
-import { batching, type DriverFile, type Notice, type Request, type Service } from './channel.ts';
+import { batching, type DriverFile, type DriverService, type Notice, type ServiceCall } from './channel.ts';
 import type { Members, Wanted } from './supply.ts';
 
 interface Pending {
@@ -27,7 +27,7 @@ class DriverProcess {
   readonly #child: ChildProcess;
   readonly #pending = new Map<number, Pending>();
   // A failure to send means that the process has ended, which `exit` tells better.
-  readonly #send = batching<Request>((requests) => this.#child.send(requests, () => {}));
+  readonly #send = batching<ServiceCall>((requests) => this.#child.send(requests, () => {}));
   #lastId = 0;
   #end: string | undefined;
   #idle: NodeJS.Timeout | undefined;
@@ -49,8 +49,11 @@ class DriverProcess {
     this.#child.channel?.unref();
   }
 
-  request<Name extends keyof Service>(method: Name, ...args: Parameters<Service[Name]>): ReturnType<Service[Name]>;
-  request(method: keyof Service, ...args: unknown[]): Promise<unknown> {
+  request<Name extends keyof DriverService>(
+    method: Name,
+    ...args: Parameters<DriverService[Name]>
+  ): ReturnType<DriverService[Name]>;
+  request(method: keyof DriverService, ...args: unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#pending.set(++this.#lastId, { name: method === 'call' ? String(args[0]) : method, resolve, reject });
       if (this.#end === undefined) this.#send([this.#lastId, method, args]);

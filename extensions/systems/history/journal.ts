@@ -14,7 +14,7 @@ import type { Observations } from './checking.ts';
 import type { Call, FaultEvent, HistoryEvent, Reply, ScenarioBegins } from './events.ts';
 
 /** The events since the last scenario ended, in words and figures. */
-export interface Account {
+export interface ScenarioAccount {
   readonly summary: RunSummary;
   /** Absent if no scenario has begun among them. */
   readonly scenario: ScenarioBegins | undefined;
@@ -116,14 +116,23 @@ export class Journal {
   }
 
   /** Tells the events that were not told yet. */
-  account(seen: Observations): Account {
+  account(seen: Observations): ScenarioAccount {
     const account = this.accountSoFar(seen);
     this.#told = { line: this.line, entries: this.#entries.length };
     return account;
   }
 
   /** The same for a scenario that goes on, whose events will be told again. */
-  accountSoFar({ violations, cells, facts, hits, incidents, readBack, forms, untriedForms }: Observations): Account {
+  accountSoFar({
+    violations,
+    cells,
+    facts,
+    hits,
+    incidents,
+    readBack,
+    forms,
+    untriedForms,
+  }: Observations): ScenarioAccount {
     const entries = this.#entries.slice(this.#told.entries);
     const first = this.#told.line + 1;
     const scenario = entries.find((each) => each.type === 'scenario');

@@ -83,7 +83,7 @@ export interface Request<T> extends Omit<Call, 'type'> {
 }
 
 /** Where a history goes, beside its checkers. */
-export interface Recorder {
+export interface HistorySink {
   readonly redact: Redact;
   /** Where the run's report goes, if it has one. */
   readonly out?: string | undefined;
@@ -120,7 +120,7 @@ export class Run {
 
   constructor(
     readonly checking: Checking,
-    private readonly recorder: Recorder,
+    private readonly recorder: HistorySink,
   ) {
     setMaxListeners(0, this.#over.signal);
     this.settleMs = checking.header.settleMs;

@@ -6,7 +6,7 @@ import { durations } from '../../host/durations.ts';
 import { Machine } from '../../host/machine.ts';
 import { Scope } from '../../host/processes/scope.ts';
 import { forwardSecrets } from '../../host/processes/secrets.ts';
-import { batching, type DriverFile, type Notice, type Request, type Service } from '../drivers/channel.ts';
+import { batching, type DriverFile, type DriverService, type Notice, type ServiceCall } from '../drivers/channel.ts';
 import { equipmentFor, type Members, membersIn, supplied } from '../drivers/supply.ts';
 import { withCauses } from '../history/run.ts';
 import { type LoadedDriver, loadDriver } from './load.ts';
@@ -44,7 +44,7 @@ async function load({ target, functionName }: DriverFile): Promise<LoadedDriver>
   );
 }
 
-const service: Service = {
+const service: DriverService = {
   async open(file, wanted, ...size) {
     const machine = new Machine(equipmentFor(wanted));
     const own = new Scope(machine);
@@ -66,7 +66,7 @@ const service: Service = {
   release: () => scope.close(),
 };
 
-async function answer([id, method, args]: Request): Promise<void> {
+async function answer([id, method, args]: ServiceCall): Promise<void> {
   const working: Promise<unknown> = Reflect.apply(service[method], service, args);
   const notice = await working.then(
     (value): Notice => ['result', id, value],
@@ -78,6 +78,6 @@ async function answer([id, method, args]: Request): Promise<void> {
 
 forwardSecrets((value) => tell(['secret', value]));
 setInterval(tellExits, durations.runner.tellExitsMs);
-process.on('message', (requests: readonly Request[]) => requests.forEach(answer));
+process.on('message', (requests: readonly ServiceCall[]) => requests.forEach(answer));
 process.on('uncaughtException', (error) => tell(['uncaught', messageOf(error)]));
 process.on('disconnect', () => process.exit());

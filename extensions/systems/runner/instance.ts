@@ -12,7 +12,7 @@ import { Scope } from '../../host/processes/scope.ts';
 import { validated } from '../drivers/validate.ts';
 import { aliasesFor, withAliases, withoutMethods } from '../drivers/wrappers.ts';
 import type { Observations } from '../history/checking.ts';
-import { DriverError, problemOf, type Recorder, Run, Stopped, within } from '../history/run.ts';
+import { DriverError, type HistorySink, problemOf, Run, Stopped, within } from '../history/run.ts';
 import { inOwnersWords } from '../scenarios/advice.ts';
 import type { Step } from '../scenarios/check.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
@@ -36,8 +36,8 @@ export interface Played extends Observations {
 export interface PlayOptions {
   /** The ids of the properties that were selected and are promised. */
   readonly checked: readonly string[];
-  readonly onEvent?: Recorder['onEvent'];
-  readonly out?: Recorder['out'];
+  readonly onEvent?: HistorySink['onEvent'];
+  readonly out?: HistorySink['out'];
   /** The factor on the driver's `settleMs`. */
   readonly slack: number;
   /** Whether a system that is slow to start may play further scenarios after it has lost writes. */

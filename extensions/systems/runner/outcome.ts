@@ -9,7 +9,7 @@ import type { FailureProof, ListedFault, ProgramLog, UncheckedProperty } from '.
 import { redact } from '../../host/processes/secrets.ts';
 import { harshnesses, type Violation } from '../history/checker.ts';
 import type { TimelineEvent } from '../history/checking.ts';
-import type { Account } from '../history/journal.ts';
+import type { ScenarioAccount } from '../history/journal.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import { type AnyKind, type EarlierScenario, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
 import { isLibrary, ONLY_ONE_NODE } from '../stores/driver/library.ts';
@@ -23,7 +23,7 @@ export const ATTEMPTS = 3;
 /** A scenario that was played, with its place in a history. */
 export interface SystemRun extends Played {
   /** Absent if the run ended before it began. */
-  readonly account?: Account;
+  readonly account?: ScenarioAccount;
   /** The scenarios that its system has played, up to this one. */
   readonly played?: readonly EarlierScenario[];
   /** Of the earlier scenarios that it has brought along. */

@@ -2,13 +2,13 @@
 import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { isWhole, testSeed } from '../../../adapters/testing/effort.ts';
-import type { EditedHistory, Read, Sent } from '../testing/editedHistory.ts';
+import type { AnsweredWrite, EditedHistory, Read } from '../testing/editedHistory.ts';
 import { soundHistory } from '../testing/editedHistory.ts';
 
 /** Each way to plant one anomaly in a history. */
 type Places = (history: EditedHistory) => readonly (() => void)[];
 
-const isOk = ({ answer }: Sent): boolean => answer.value === 'ok';
+const isOk = ({ answer }: AnsweredWrite): boolean => answer.value === 'ok';
 const isOwn = ({ node }: Read): boolean => node === undefined;
 const after = (line: number) => (read: Read) => read.called > line;
 const without = (reads: readonly Read[], item: string): void => {

@@ -16,7 +16,7 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated } from '../stores/driver/store.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { memoryBackups } from '../testing/memoryBackups.ts';
-import { type Flaw, memoryCluster } from '../testing/memoryCluster.ts';
+import { type ClusterFlaw, memoryCluster } from '../testing/memoryCluster.ts';
 import { MemoryShards } from '../testing/memoryShards.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { checkHistory, type SystemOptions, searchSystem } from './checkSystem.ts';
@@ -45,7 +45,7 @@ function fileOf(content: string | Buffer, name = 'h.jsonl'): string {
 const certify = (path: string, out = tempFolder()) =>
   tabletproof(['certify', '--target', `recording:${path}`, '--out', out, '--verbose']);
 
-function flawedOnce(...flaws: Flaw[]): OpenSystem {
+function flawedOnce(...flaws: ClusterFlaw[]): OpenSystem {
   return () => memoryCluster(...flaws.splice(0));
 }
 

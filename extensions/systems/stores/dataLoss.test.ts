@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isWhole } from '../../../adapters/testing/effort.ts';
 import type { SystemResult } from '../runner/checkSystem.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
-import { type Flaw, type Freedom, memoryCluster, pause } from '../testing/memoryCluster.ts';
+import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../testing/memoryCluster.ts';
 import { type Misses, withKeys } from '../testing/memoryKeys.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import type { Replicated } from './driver/store.ts';
@@ -14,7 +14,7 @@ const found = (result: SystemResult) => violations(result).map(({ failure }) => 
 const LOST = 'DU-1 acknowledged write lost';
 
 describe('faults of the machines', () => {
-  const mutants: readonly [Flaw, fault: string, finding: string, ...Freedom[]][] = [
+  const mutants: readonly [ClusterFlaw, fault: string, finding: string, ...Freedom[]][] = [
     ['never syncs', 'power', LOST],
     ['counts nodes that are cut off', 'partition', 'WQ-3 too few copies', 'fixed leader'],
     ['ignores a full disk', 'disk-full', LOST],

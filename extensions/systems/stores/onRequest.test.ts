@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { validated } from '../drivers/validate.ts';
 import { planFor, type Selection } from '../runner/plan.ts';
-import { choose, type Trial } from '../testing/generated/choice.ts';
+import { choose, type ScenarioTrial } from '../testing/generated/choice.ts';
 import type { Design } from '../testing/generated/design.ts';
 import { soundStore } from '../testing/generated/soundStore.ts';
 import { needlessWithDiskFaults, needlessWithoutDiskFaults } from './onRequest.ts';
@@ -48,7 +48,7 @@ test('such a scenario runs when it is named, and a stored run that has planned i
 
 test('the choice prefers the quicker of two scenarios, and keeps a slow one that alone catches a flaw', () => {
   const ms = { quick: 1, twin: 2, slow: 50 };
-  const caughtBy = (...names: readonly string[]): readonly Trial[] =>
+  const caughtBy = (...names: readonly string[]): readonly ScenarioTrial[] =>
     Object.entries(ms).map(([name, each]) => ({ name, ms: each, catches: names.includes(name) }));
   expect(choose([caughtBy('quick', 'twin'), caughtBy('quick', 'twin', 'slow'), caughtBy('slow'), caughtBy()])).toEqual([
     { name: 'quick', flaws: 2 },

@@ -4,7 +4,7 @@ import { checkSystem, type SystemOptions, type SystemResult } from '../runner/ch
 import type { OpenSystem } from '../scenarios/driver.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
-import { type Flaw, type Freedom, memoryCluster, never, pause } from '../testing/memoryCluster.ts';
+import { type ClusterFlaw, type Freedom, memoryCluster, never, pause } from '../testing/memoryCluster.ts';
 import type { Replicated } from './driver/store.ts';
 import { replicated } from './kind.ts';
 
@@ -13,10 +13,10 @@ const check = (open: OpenSystem, options: SystemOptions = {}) =>
 const violations = ({ findings }: SystemResult) => findings.filter(({ status }) => status === 'violation');
 const failed = (result: SystemResult) => violations(result).map(({ failure }) => failure.property);
 const changed =
-  (change: object, ...traits: (Flaw | Freedom)[]) =>
+  (change: object, ...traits: (ClusterFlaw | Freedom)[]) =>
   () => ({ ...memoryCluster(...traits), ...change });
 
-const mutants: readonly [Flaw, property: string, ...Freedom[]][] = [
+const mutants: readonly [ClusterFlaw, property: string, ...Freedom[]][] = [
   ['memory only', 'DU-1'],
   ['memory only', 'DU-1', 'fixed leader'],
   ['followers keep nothing on disk', 'DU-1'],
@@ -158,7 +158,7 @@ test('one cluster serves all scenarios, and is closed', { tags: 'long' }, async 
 });
 
 test('a missed deadline that does not recur on a fresh cluster is no violation', { tags: 'long' }, async () => {
-  const flaws: Flaw[] = ['needs the log'];
+  const flaws: ClusterFlaw[] = ['needs the log'];
   const result = await check(() => memoryCluster(...flaws.splice(0)), { properties: ['SC-24'] });
   expect(result).toMatchObject({ verdict: 'conforms', findings: [{ status: 'unconfirmed' }] });
 });
@@ -234,7 +234,7 @@ describe('what a driver declares', () => {
     expect(notTried).toContainEqual(expect.stringContaining('only what the application reads was judged'));
   });
 
-  test.each<Flaw>(['reads any node', 'elects a stale node', 'empty node stays empty'])(
+  test.each<ClusterFlaw>(['reads any node', 'elects a stale node', 'empty node stays empty'])(
     'without readNode, "%s" shows when the other nodes are taken away',
     { tags: 'long' },
     async (flaw) => {

@@ -24,7 +24,7 @@ export interface Read {
 }
 
 /** An answered write. `item` is what reads return after it. */
-export interface Sent {
+export interface AnsweredWrite {
   readonly method: string;
   readonly key: string;
   readonly item: string;
@@ -42,7 +42,7 @@ export class EditedHistory {
   /** The lines of faults. */
   readonly faults: readonly number[];
   readonly #reads = new Map<HistoryEvent, Read>();
-  readonly #writes: Sent[] = [];
+  readonly #writes: AnsweredWrite[] = [];
 
   constructor(private readonly events: readonly HistoryEvent[]) {
     this.began = events.findIndex(({ type }) => type === 'scenario') + 1;
@@ -73,7 +73,7 @@ export class EditedHistory {
   }
 
   /** Whether a write has ended a wait for service. Without it, the history would show a store that never serves. */
-  endsWait({ called, answered }: Sent): boolean {
+  endsWait({ called, answered }: AnsweredWrite): boolean {
     const next = this.events.slice(answered).find((event) => event.type === 'waited');
     return next?.for === 'service' && next.since < called;
   }
@@ -83,7 +83,7 @@ export class EditedHistory {
   }
 
   /** Those that the scenario has made by these methods, in the order of their calls. */
-  writes(...methods: readonly string[]): readonly Sent[] {
+  writes(...methods: readonly string[]): readonly AnsweredWrite[] {
     const made = this.#writes.filter(({ method, called }) => methods.includes(method) && called > this.began);
     return made.sort((one, other) => one.called - other.called);
   }
@@ -96,7 +96,7 @@ export class EditedHistory {
   }
 
   /** How many nodes were stopped from the call of a write to its answer. */
-  stoppedDuring({ called, answered }: Sent): number {
+  stoppedDuring({ called, answered }: AnsweredWrite): number {
     const stopped = new Set<string>();
     for (const [nth, event] of this.events.slice(0, answered).entries()) {
       if (event.type !== 'fault' || event.effect !== 'stopped') continue;
@@ -125,7 +125,7 @@ export class EditedHistory {
     return violations.map(({ property, kind, isLate }) => `${property} ${kind}${isLate ? ' (must recur)' : ''}`);
   }
 
-  #addWrite({ method, args = [] }: Call, rest: Pick<Sent, 'called' | 'answered' | 'answer'>): void {
+  #addWrite({ method, args = [] }: Call, rest: Pick<AnsweredWrite, 'called' | 'answered' | 'answer'>): void {
     this.#writes.push({ method, key: String(args[0]), item: args.join('='), ...rest });
   }
 }

@@ -7,7 +7,7 @@ import type { Link } from '../history/events.ts';
 import type { Answer, MachineFaults, Replicated } from '../stores/driver/store.ts';
 
 /** Each breaks a promise. */
-export type Flaw =
+export type ClusterFlaw =
   | 'memory only'
   | 'followers keep nothing on disk'
   | 'counts connections'
@@ -84,7 +84,7 @@ class MemoryCluster {
   #hasLostMajority = false;
   #replicatesFromMs = 0;
 
-  constructor(readonly has: (trait: Flaw | Freedom) => boolean) {
+  constructor(readonly has: (trait: ClusterFlaw | Freedom) => boolean) {
     this.members = [...(has('five nodes') ? 'abcde' : 'abc')].map((name) => ({
       ...{ name, state: 'running', ids: [], term: 0, fullCopies: 0 },
       ...{ hasJoined: false, needsFullCopy: false, isStuck: false, believesToLead: false },
@@ -239,7 +239,7 @@ function machineFaults(cluster: MemoryCluster): MachineFaults {
 }
 
 /** The driver of a new cluster with these traits. */
-export function memoryCluster(...traits: readonly (Flaw | Freedom)[]): Replicated {
+export function memoryCluster(...traits: readonly (ClusterFlaw | Freedom)[]): Replicated {
   const cluster = new MemoryCluster((trait) => traits.includes(trait));
   const starting = new Map<string, NodeJS.Timeout>();
   const applied = new Map<string, readonly string[]>();

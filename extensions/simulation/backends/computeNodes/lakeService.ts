@@ -74,7 +74,7 @@ export class LakeService {
   }
 
   /** @param unstored takes the versions that the request leaves to another node */
-  #publish(request: Lake.PublishRequest, unstored: Unstored[] = []): Promise<Ended> {
+  #publish(request: Lake.LakePublishRequest, unstored: Unstored[] = []): Promise<Ended> {
     return this.#each(request.tabletIds, async (tablet) => {
       await this.#worker.turnToPublish(request.timeoutMs ?? PUBLISH_MS);
       const version = await notingMisses(this.#worker, tablet.id, () => publish(tablet, request));
@@ -83,7 +83,7 @@ export class LakeService {
   }
 
   /** Nodes have no state, so this one does the work of the others too. */
-  async #aggregate(requests: readonly Lake.PublishRequest[]): Promise<Ended> {
+  async #aggregate(requests: readonly Lake.LakePublishRequest[]): Promise<Ended> {
     const unstored: Unstored[] = [];
     const ended = together(await Promise.all(requests.map((request) => this.#publish(request, unstored))));
     return hasFailed(ended) ? ended : this.#tried([], () => storeBundle(unstored));

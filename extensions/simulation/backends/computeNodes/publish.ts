@@ -1,5 +1,5 @@
 import { statusCodes } from '../../wire/messages/common.ts';
-import type { PublishRequest, Transaction } from '../../wire/messages/lake.ts';
+import type { LakePublishRequest, Transaction } from '../../wire/messages/lake.ts';
 import { NotOffered, Refusal } from '../refusal.ts';
 import { loadsDuringJob, removeVersionLogs } from './alter.ts';
 import { logName, SHARED, versionName } from './names.ts';
@@ -24,7 +24,7 @@ export interface Unstored {
  * @returns the new version if the request leaves it to another node to store it
  * @throws Refusal when the base or a log is missing
  */
-export async function publish(tablet: LakeTablet, request: PublishRequest): Promise<Unstored | undefined> {
+export async function publish(tablet: LakeTablet, request: LakePublishRequest): Promise<Unstored | undefined> {
   const { newVersion: version, transactions, isAggregated } = request;
   const last = lastOf(request);
   const metadata = await applied(tablet, request, last).catch(async (error: unknown) => {
@@ -48,7 +48,7 @@ export async function storeBundle(all: readonly Unstored[]): Promise<void> {
   for (const { tablet, version } of all) await removeVersionLogs(tablet, version);
 }
 
-function lastOf({ baseVersion, newVersion, transactions }: PublishRequest): Transaction {
+function lastOf({ baseVersion, newVersion, transactions }: LakePublishRequest): Transaction {
   const [last, count] = [transactions.at(-1), transactions.length];
   if (transactions.some(({ loadIds }) => loadIds !== undefined))
     throw new NotOffered('a transaction of several statements');
@@ -56,7 +56,7 @@ function lastOf({ baseVersion, newVersion, transactions }: PublishRequest): Tran
   throw new Refusal(`${count} transactions do not lead from version ${baseVersion} to ${newVersion}`);
 }
 
-async function applied(tablet: LakeTablet, request: PublishRequest, last: Transaction): Promise<Metadata> {
+async function applied(tablet: LakeTablet, request: LakePublishRequest, last: Transaction): Promise<Metadata> {
   const { baseVersion, newVersion, transactions } = request;
   const base = await tablet.get(baseVersion);
   if (newVersion === baseVersion) return base;

@@ -14,7 +14,7 @@ import { SharedDataSession } from '../session.ts';
 import { Cluster, type Ground } from './cluster.ts';
 import { Daemons } from './daemons.ts';
 import { Gate } from './gate.ts';
-import { Leader } from './leader.ts';
+import { RealTimeLeader } from './leader.ts';
 import { RunningCluster } from './runningCluster.ts';
 import { openStore, withStore } from './store.ts';
 
@@ -44,7 +44,7 @@ export async function startWithSharedData(
   const store = await openStore(options.store);
   const gate = new Gate(store.access);
   const own = { ...boot, configuration: [...sharedDataConfiguration, ...configuration] };
-  const leader = new Leader(supervisor, gate, own, timeoutMs, options.onAnswer);
+  const leader = new RealTimeLeader(supervisor, gate, own, timeoutMs, options.onAnswer);
   const daemons = new Daemons(options.tell);
   let clusters: Clusters | undefined;
   const close = async (): Promise<void> => {
@@ -80,7 +80,7 @@ export async function startWithSharedData(
 }
 
 async function described(
-  leader: Leader,
+  leader: RealTimeLeader,
   options: Options,
 ): Promise<Omit<SharedFrontend, 'open' | 'remarks' | 'close'>> {
   const { version, profile, behaviour } = await discover(await leader.wire(), options.profile, options.release);

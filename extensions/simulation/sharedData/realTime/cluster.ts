@@ -12,7 +12,7 @@ import type { Address } from '../../wire/network.ts';
 import { sharedDataSettings, volumeProperties, volumeStatement } from '../volumes.ts';
 import type { Daemons } from './daemons.ts';
 import type { Gate } from './gate.ts';
-import type { Leader } from './leader.ts';
+import type { RealTimeLeader } from './leader.ts';
 import { type Store, withStore } from './store.ts';
 
 /** Lists the snapshot jobs. It takes a compute node, as every query does. */
@@ -21,7 +21,7 @@ export const JOBS = 'SELECT SNAPSHOT_NAME, STATE FROM information_schema.cluster
 /** What outlasts the clusters of a run. */
 export interface Ground {
   readonly supervisor: Supervisor;
-  readonly leader: Leader;
+  readonly leader: RealTimeLeader;
   readonly daemons: Daemons;
   readonly gate: Gate;
   readonly store: Store;

@@ -14,7 +14,7 @@ import type { Gate } from './gate.ts';
 const POLL_MS = 200;
 
 /** The one frontend of a cluster with shared data. Unlike one with backends it may fail to start, and the run goes on. */
-export class Leader {
+export class RealTimeLeader {
   /** How it is reached. It holds its password. */
   readonly access: Target;
   /** When it was started last, as `Date.now()` counts. */

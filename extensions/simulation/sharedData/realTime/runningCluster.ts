@@ -11,7 +11,7 @@ import type { Command, CommandKind, Outcome } from '../../../../model/scenario.t
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { vouchBy } from '../../launching/owner.ts';
 import { capabilities, refusalOf } from '../abilities.ts';
-import type { Site, Stock } from '../operator.ts';
+import type { ClusterObjects, Site } from '../operator.ts';
 import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import type { Cluster } from './cluster.ts';
@@ -128,7 +128,7 @@ export class RunningCluster implements SharedCluster {
     this.#isSpoiled ||= isSpoiled;
   }
 
-  withStock(use: (stock: Stock) => Promise<Outcome>): Promise<Outcome> {
+  withStock(use: (stock: ClusterObjects) => Promise<Outcome>): Promise<Outcome> {
     return withStore(this.#cluster.ground.store, () => use(this.#stock()));
   }
 
@@ -172,7 +172,7 @@ export class RunningCluster implements SharedCluster {
     });
   }
 
-  #stock(): Stock {
+  #stock(): ClusterObjects {
     const { ground, locations } = this.#cluster;
     if (this.#view === undefined) throw new TargetError('unable', 'the cluster was never observed');
     return { objects: ground.store.objects, locations, view: this.#view };

@@ -35,7 +35,7 @@ export interface Processes {
 }
 
 /** The frontend of a scenario through its crashes, restarts and restores. */
-export class Leader {
+export class SteppedLeader {
   /** The process that leads, or has led last. */
   jvm: Jvm;
   isUp = true;

@@ -10,7 +10,7 @@ import type { JobState } from '../../../../model/snapshot/state.ts';
 import { EPOCH_MS } from '../../../../model/views/columns.ts';
 import type { SharedDataView } from '../../../../model/views/sharedData.ts';
 import { withoutGrammarObjects } from '../../stepping/statements.ts';
-import type { Leader } from './leader.ts';
+import type { SteppedLeader } from './leader.ts';
 import type { Outside } from './outside.ts';
 import { Shortcut } from './shortcut.ts';
 import { locations } from './store.ts';
@@ -20,7 +20,7 @@ const CATALOG_SECONDS = 60;
 
 /** Reads the views of a stepped frontend, and its store. */
 export class Observer {
-  readonly #leader: Leader;
+  readonly #leader: SteppedLeader;
   readonly #outside: Outside;
   readonly #reader: SharedReader;
   readonly #readsBySql: boolean;
@@ -29,7 +29,7 @@ export class Observer {
   #last: SharedDataView | undefined;
   #hasJobs = false;
 
-  constructor(leader: Leader, outside: Outside, readsBySql: boolean) {
+  constructor(leader: SteppedLeader, outside: Outside, readsBySql: boolean) {
     this.#leader = leader;
     this.#outside = outside;
     this.#readsBySql = readsBySql;

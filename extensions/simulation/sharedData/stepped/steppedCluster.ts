@@ -21,7 +21,7 @@ import { handOver } from '../../stepping/replaying/handover.ts';
 import { Requests } from '../../stepping/sent/requests.ts';
 import { withSentFields } from '../../stepping/sent/sentFields.ts';
 import { runStatement } from '../../stepping/statements.ts';
-import { restoreFile, type Site, type Stock } from '../operator.ts';
+import { type ClusterObjects, restoreFile, type Site } from '../operator.ts';
 import type { SharedCluster } from '../session.ts';
 import type { StoreFaults } from '../storeFaults.ts';
 import { sharedDataAbilities, specIn } from './abilities.ts';
@@ -30,7 +30,7 @@ import { DeletionCheck } from './deletions/check.ts';
 import { takeStock } from './deletions/stock.ts';
 import { type ClusterExport, exportIn, objectsIn, replaceObjects } from './export.ts';
 import { waitForJob } from './jobWait.ts';
-import { Leader, type Processes } from './leader.ts';
+import { type Processes, SteppedLeader } from './leader.ts';
 import { Observer } from './observer.ts';
 import { Outside } from './outside.ts';
 import { statementOf, statementsBefore } from './statements.ts';
@@ -40,7 +40,7 @@ const done: Outcome = { kind: 'done' };
 
 interface Parts {
   readonly outside: Outside;
-  readonly leader: Leader;
+  readonly leader: SteppedLeader;
   readonly observer: Observer;
   readonly names: SharedNames;
 }
@@ -54,7 +54,7 @@ export class SteppedCluster implements SharedCluster {
   readonly faults: StoreFaults;
   /** @throws UnreliableError if the nodes or the store have refused something that real ones know */
   readonly expectNoLapse: () => void;
-  readonly leader: Leader;
+  readonly leader: SteppedLeader;
   readonly deletions = new DeletionCheck();
   readonly #parts: Parts;
   readonly #retentionMs: number;
@@ -69,7 +69,7 @@ export class SteppedCluster implements SharedCluster {
   static async open(setting: Setting & Processes, topology: Topology): Promise<SteppedCluster> {
     const [spec, { log, notOffered }] = [specIn(topology), setting];
     const outside = new Outside({ log, onNotOffered: (what) => notOffered.set(what, (notOffered.get(what) ?? 0) + 1) });
-    const leader = new Leader(setting, outside);
+    const leader = new SteppedLeader(setting, outside);
     if (spec.neighbour === true) await addNeighbour(outside.objects);
     await leader.create(spec);
     const observer = new Observer(leader, outside, setting.readsBySql);
@@ -145,7 +145,7 @@ export class SteppedCluster implements SharedCluster {
   }
 
   /** The process that leads; undefined while none does. */
-  leading(): Leader['jvm']['simulation'] | undefined {
+  leading(): SteppedLeader['jvm']['simulation'] | undefined {
     return this.leader.isUp ? this.leader.jvm.simulation : undefined;
   }
 
@@ -199,7 +199,7 @@ export class SteppedCluster implements SharedCluster {
     this.#isSpoiled = isSpoiled;
   }
 
-  withStock(use: (stock: Stock) => Promise<Outcome>): Promise<Outcome> {
+  withStock(use: (stock: ClusterObjects) => Promise<Outcome>): Promise<Outcome> {
     return use({ objects: this.#parts.outside.objects, locations, view: this.#look.sharedData });
   }
 

@@ -57,10 +57,10 @@ export type Difference = Fitting<typeof difference>;
 /** An exception while an entry is replayed, or an image is saved or loaded. */
 export type Failure = Fitting<typeof failure>;
 /** What `ReplayChecks.java` answers. */
-export type Report = Fitting<typeof report>;
+export type ReplayReport = Fitting<typeof report>;
 
 /** @throws SteppingError if the text is no report */
-export function reportIn(text: string): Report {
+export function reportIn(text: string): ReplayReport {
   const read = validate(JSON.parse(text));
   if ('value' in read) return read.value;
   throw new SteppingError(read.malformed);

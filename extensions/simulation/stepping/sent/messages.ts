@@ -6,12 +6,12 @@ import { SteppingError } from '../line.ts';
 import type { Simulation } from '../simulation.ts';
 
 /** Knows the names that a frontend has for the fields of its messages. */
-export type Agent = Pick<Simulation, 'order'>;
+export type FieldNames = Pick<Simulation, 'order'>;
 
 const readers = { thrift: thriftFieldsIn, protobuf: protobufFieldsIn };
 
 /** Something that a frontend has sent. */
-export interface Message {
+export interface SentMessage {
   readonly format: keyof typeof readers;
   /** As `ThriftNames.java` or `ProtobufNames.java` takes it. */
   readonly type: string;
@@ -25,10 +25,13 @@ const INCIDENTAL =
   /[._](u?ids?|gtid|signature|hash|host|port|time|timestamp|timestamp_ms|now_string|trace_parent|label|hi|lo|tablets|indexes|partitions)$|[a-z]Ids?$/;
 const BLANK: ReadonlySet<string> = new Set([UNSET, 'empty', '', '0', '-1']);
 
-const known = new WeakMap<Agent, Map<string, Definition>>();
+const known = new WeakMap<FieldNames, Map<string, Definition>>();
 
 /** The values of each field, by its path of names. The agent is asked for each type when that is first met. */
-export async function valuesIn(message: Message, agent: Agent): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
+export async function valuesIn(
+  message: SentMessage,
+  agent: FieldNames,
+): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const [definitions, lacking] = [known.get(agent) ?? new Map<string, Definition>(), new Set<string>()];
   known.set(agent, definitions);
   const fields = readers[message.format](message.bytes, message.type, (type) => {

@@ -7,7 +7,7 @@ import { isCall, readHead } from '../../wire/thriftCalls.ts';
 import { SET, UNSET } from '../../wire/thriftFields.ts';
 import type { Simulation } from '../simulation.ts';
 import { IdNames } from './idNames.ts';
-import { cellOf, comparedOf, type Message, valuesIn } from './messages.ts';
+import { cellOf, comparedOf, type SentMessage, valuesIn } from './messages.ts';
 
 /** The structs of Thrift that follow a request of bRPC, by its method. */
 const attachments = new Map([
@@ -65,7 +65,7 @@ function steadyPartOf(path: string, value: string): string {
 }
 
 /** Tasks are compared one by one, as orders. Calls of the store and of the star manager's library are neither Thrift nor bRPC. */
-function messagesIn(request: Buffer): (Message & { readonly method: string })[] {
+function messagesIn(request: Buffer): (SentMessage & { readonly method: string })[] {
   const cursor = new Cursor(request);
   if (isCall(request)) {
     const { name: method } = readHead(cursor);

@@ -2,14 +2,14 @@ import type { Order } from '../../../../adapters/adapter.ts';
 import { messageOf, type Sent } from '../../backends/orders.ts';
 import { sourceOf } from '../../wire/thriftFields.ts';
 import type { IdNames, Values } from './idNames.ts';
-import { type Agent, cellOf, comparedOf, valuesIn } from './messages.ts';
+import { cellOf, comparedOf, type FieldNames, valuesIn } from './messages.ts';
 
 type Fields = NonNullable<Order['fields']>;
 
 const structs = { task: 'TAgentTaskRequest', sink: 'TOlapTableSink' };
 
 /** The orders with all fields of their messages, under the names that this frontend has for them. */
-export async function withSentFields(orders: readonly Order[], agent: Agent, ids: IdNames): Promise<Order[]> {
+export async function withSentFields(orders: readonly Order[], agent: FieldNames, ids: IdNames): Promise<Order[]> {
   const read = new Map<object | undefined, Values>();
   for (const sent of orders.flatMap((order) => messageOf(order) ?? []))
     if (!read.has(sent.message)) read.set(sent.message, await valuesOf(sent, agent));
@@ -19,7 +19,7 @@ export async function withSentFields(orders: readonly Order[], agent: Agent, ids
   return orders.map((order) => ({ ...order, fields: byMessage.get(messageOf(order)?.message) ?? {} }));
 }
 
-async function valuesOf({ as, message }: Sent, agent: Agent): Promise<Values> {
+async function valuesOf({ as, message }: Sent, agent: FieldNames): Promise<Values> {
   const bytes = sourceOf(message);
   const fields = bytes === undefined ? [] : await valuesIn({ format: 'thrift', type: structs[as], bytes }, agent);
   return new Map([...fields].map(([path, values]) => [as + path, values]));

@@ -33,7 +33,7 @@ export const publishRequest = message({
   /** The new version is not stored, but handed to the node that bundles it. */
   isAggregated: optional(9, bool),
 });
-export type PublishRequest = ValueOf<typeof publishRequest>;
+export type LakePublishRequest = ValueOf<typeof publishRequest>;
 
 /** The same for several nodes, of which one is asked, and stores all of the new metadata in one object. */
 export const aggregateRequest = message({

@@ -118,7 +118,7 @@ const instanceType = struct({
   receivers: optional(5, list(struct({ id: needed(1, uniqueIdType) }))),
   rangesOfDrivers: optional(53, map(i32, map(i32, rangesType))),
 });
-export type Instance = ValueOf<typeof instanceType>;
+export type FragmentInstance = ValueOf<typeof instanceType>;
 
 const fragmentType = struct({
   plan: optional(2, struct({ nodes: needed(1, list(nodeType)) })),

@@ -85,7 +85,7 @@ const telling = ['power', 'empty', 'overlap', 'changing', 'short-pages', 'late-r
 const OF_BACKUPS = /^(snapshot lost|listed snapshot|success without)/;
 
 /** Turns violations into findings. */
-export class Findings implements View {
+export class BackupFindings implements View {
   readonly #runs: Runs;
   readonly #repository: Repository;
   /** Whether the job has deleted a backup without harm, in a run that has met no fault. */

@@ -6,7 +6,7 @@
 import { counted } from '../../../../model/util/words.ts';
 import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../history/run.ts';
-import { cell, costsOf, harms, type Row, timeCell, UNBOUNDED } from '../../stores/checks/costs/cells.ts';
+import { cell, costsOf, harms, type RowCells, timeCell, UNBOUNDED } from '../../stores/checks/costs/cells.ts';
 import { LOST_DISK } from '../../stores/checks/costs/lostDisk.ts';
 import { MACHINE_LOSS } from '../../stores/driver/budget.ts';
 import type { ComparedSnapshot, Recovery } from '../driver.ts';
@@ -14,7 +14,7 @@ import { observed } from '../observations.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
-function withoutBackup(damaged: ComparedSnapshot | undefined, lines: readonly number[]): Row {
+function withoutBackup(damaged: ComparedSnapshot | undefined, lines: readonly number[]): RowCells {
   const why = damaged?.isOnSourceDisk ? 'the backups lie on that disk' : 'no backup restores';
   const lost = damaged?.isIncomplete
     ? cell('unknown: the restored database differs from the saved one', harms.unknownLoss, ...lines)
@@ -27,7 +27,7 @@ function withoutBackup(damaged: ComparedSnapshot | undefined, lines: readonly nu
 }
 
 /** The kit's own load says nothing of how old a real backup is, so the cell of the loss names no time. */
-function withBackup({ ms, megabytes, lostWrites, replaysLog }: Recovery, lines: readonly number[]): Row {
+function withBackup({ ms, megabytes, lostWrites, replaysLog }: Recovery, lines: readonly number[]): RowCells {
   const since = replaysLog ? 'everything since the last archived log' : 'everything since the last backup';
   const sentence = `${counted(lostWrites, 'acknowledged write')} could not be read after the restore`;
   const loss = { text: since, harm: harms.everything - 1, evidence: { lines, sentence } };

@@ -9,7 +9,7 @@ import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
 import { Retention } from '../retention.ts';
-import { Findings } from './findings.ts';
+import { BackupFindings } from './findings.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -19,7 +19,7 @@ const CERTAIN_FAILURES = 10;
 /** SN-1: new snapshots are finished. */
 export const progress: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
-  const findings = context.view(Findings);
+  const findings = context.view(BackupFindings);
   const fail = (how: string, isLate: boolean, ...lines: number[]): void => {
     const message = `no new snapshot is finished although the store works${how}`;
     findings.fail({ property: 'SN-1', kind: 'no new snapshot', message, isLate, isStandstill: true, lines });
@@ -50,7 +50,7 @@ export const cleanUp =
   (promises: Backups): Checker =>
   (context) => {
     const [runs, repository] = [context.view(Runs), context.view(Repository)];
-    const findings = context.view(Findings);
+    const findings = context.view(BackupFindings);
     const { atMost, days, isTiered, horizonDays } = new Retention(promises);
     const wanted = `at most ${counted(atMost, 'snapshot')}${days && !isTiered ? `, or those of ${counted(days, 'day')}` : ''}`;
     let isAfterFault = false;

@@ -9,7 +9,7 @@ import { counted } from '../../../../model/util/words.ts';
 import type { CheckContext, Follower, View, Violation } from '../../history/checker.ts';
 import type { ComparedSnapshot } from '../driver.ts';
 import { contentsOf, observed } from '../observations.ts';
-import { AROUND_NEW_MONTH, dateOf, type Period, Retention, type Tier, WEEK } from '../retention.ts';
+import { AROUND_NEW_MONTH, type CalendarPeriod, dateOf, Retention, type Tier, WEEK } from '../retention.ts';
 import { Runs } from './runs.ts';
 
 /** A snapshot that could once be restored. */
@@ -265,15 +265,15 @@ export class Repository implements View {
     return `on ${today}, as the last from ${dateOf(first)} to ${dateOf(last)}, although the job promises \`${name}: ${count}\``;
   }
 
-  #versionsOf({ first, last }: Period): readonly number[] {
+  #versionsOf({ first, last }: CalendarPeriod): readonly number[] {
     return Array.from({ length: last - first + 1 }, (_, nth) => first + nth - this.#firstDay);
   }
 
-  #isWhole(period: Period): boolean {
+  #isWhole(period: CalendarPeriod): boolean {
     return this.#versionsOf(period).every((each) => this.#finished.has(each) && !this.#disturbed.has(each));
   }
 
-  #hasOneOf(period: Period): boolean {
+  #hasOneOf(period: CalendarPeriod): boolean {
     const versions = this.#versionsOf(period);
     return this.restorable.some((each) => versions.includes(this.#rankOf(each)));
   }

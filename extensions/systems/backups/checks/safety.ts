@@ -8,7 +8,7 @@ import type { Checker } from '../../history/checker.ts';
 import { seconds } from '../../history/run.ts';
 import type { Backups } from '../driver.ts';
 import { observed, waits } from '../observations.ts';
-import { Findings, RESTORE_KIND } from './findings.ts';
+import { BackupFindings, RESTORE_KIND } from './findings.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -19,7 +19,7 @@ const CERTAIN_LISTINGS = 4;
 export const safety =
   ({ intervalMs }: Backups): Checker =>
   (context) => {
-    const [findings, repository] = [context.view(Findings), context.view(Repository)];
+    const [findings, repository] = [context.view(BackupFindings), context.view(Repository)];
     let flawedListings = 0;
     return (event) => {
       const listing = observed.listing.in(event);
@@ -37,7 +37,7 @@ export const safety =
 
 /** SN-2: a repository that had a snapshot can still be read. */
 export const readability: Checker = (context) => {
-  const [findings, repository] = [context.view(Findings), context.view(Repository)];
+  const [findings, repository] = [context.view(BackupFindings), context.view(Repository)];
   let last: { readonly isAnswered: boolean; readonly error?: string | undefined } = { isAnswered: true };
   return (event, line, call) => {
     if (event.type === 'call' && event.method === 'list') last = { isAnswered: false };
@@ -57,7 +57,7 @@ export const readability: Checker = (context) => {
 
 /** SP-3: a restore that reports success has given the whole backup, also after a fault. */
 export const restores: Checker = (context) => {
-  const findings = context.view(Findings);
+  const findings = context.view(BackupFindings);
   return (event, line) => {
     const { id, problem } = observed.restore.in(event) ?? {};
     if (id !== undefined) context.checked('SP-3');
@@ -70,7 +70,7 @@ export const restores: Checker = (context) => {
 /** SN-25: success means a snapshot. */
 export const success: Checker = (context) => {
   const [runs, repository] = [context.view(Runs), context.view(Repository)];
-  const findings = context.view(Findings);
+  const findings = context.view(BackupFindings);
   return (event, line) => {
     const { success: reported, hit, crash, disturbance } = runs.latest;
     if (!observed.listing.in(event)?.isAtRest || reported === undefined || hit?.fault === 'kill' || crash) return;
@@ -85,7 +85,7 @@ export const success: Checker = (context) => {
 
 /** SP-10: the job changes neither its source nor the objects of others. */
 export const ownership: Checker = (context) => {
-  const findings = context.view(Findings);
+  const findings = context.view(BackupFindings);
   let foreign = { keys: new Set<string>(), line: 0 };
   return (event, line) => {
     const [keys, request, damage] = [

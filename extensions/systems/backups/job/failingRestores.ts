@@ -6,7 +6,7 @@
 import { basename, relative } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Interceptor, JobRequest, TriedRestore } from '../driver.ts';
-import { type Call, type CallAnswer, CallGate } from './calls/gate.ts';
+import { type CallAnswer, CallGate, type HeldCall } from './calls/gate.ts';
 import { changingCalls, openedBy, openingCalls, operationOf, readingCalls } from './calls/operations.ts';
 import { errorNumbers } from './calls/relay.ts';
 import { entryAt } from './fence/layout.ts';
@@ -49,7 +49,7 @@ export class FailingRestores {
     }
   };
 
-  async #before(call: Call): Promise<CallAnswer> {
+  async #before(call: HeldCall): Promise<CallAnswer> {
     const operation = this.#operationOf(call);
     let answer: CallAnswer;
     const serve: JobRequest['serve'] = async (how) => {
@@ -61,7 +61,7 @@ export class FailingRestores {
   }
 
   /** What a restore changes in the store, such as a lock, always works. */
-  #operationOf(call: Call): Operation | undefined {
+  #operationOf(call: HeldCall): Operation | undefined {
     const { place, store } = this.its;
     const folder = store.variables.BACKUP_DIR;
     const exists = (path: string): boolean => entryAt(place.outside(path)) !== undefined;

@@ -11,7 +11,7 @@ import { JobError } from './errors.ts';
 import type { Workplace } from './fence/workplace.ts';
 import { type Restored, Restores } from './restores.ts';
 import type { Comparison, JobSource, Variables } from './sources/source.ts';
-import type { JobStore, Launch } from './stores/store.ts';
+import type { JobStore, PrefixedRun } from './stores/store.ts';
 
 const MOST_SNAPSHOTS = 1000;
 
@@ -68,7 +68,7 @@ export class Listings {
    * Restores a backup once more, and remembers nothing of that. Rejects as the restore does.
    * @param launch gets a function that runs the command with some words before it.
    */
-  restoreBy(id: string, launch: (command: Launch<unknown>) => Promise<unknown>): Promise<Comparison> {
+  restoreBy(id: string, launch: (command: PrefixedRun<unknown>) => Promise<unknown>): Promise<Comparison> {
     return this.source.restoreWith((place) => {
       const variables = { ...this.#withoutCache(), ...place, SNAPSHOT: id };
       return launch((words) => this.commands.run('restore', variables, words));

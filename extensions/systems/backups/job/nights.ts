@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durations } from '../../../host/durations.ts';
 import type { Interceptor, SourceFault } from '../driver.ts';
 import { START } from '../steps.ts';
-import { type Call, CallGate } from './calls/gate.ts';
+import { CallGate, type HeldCall } from './calls/gate.ts';
 import { DAY_MS, type JobClock } from './clock.ts';
 import type { JobCommands } from './commands.ts';
 import { entryAt } from './fence/layout.ts';
@@ -88,7 +88,7 @@ export class Nights {
     return this.#programsGate.words;
   }
 
-  async #beforeStart(call: Call): Promise<undefined> {
+  async #beforeStart(call: HeldCall): Promise<undefined> {
     const { path } = call.pathOf(0, undefined, 'kept');
     // A search of the PATH tries each of its folders.
     if (entryAt(this.its.place.outside(path)) === undefined) return;

@@ -11,7 +11,7 @@ import type { StoreFile } from '../file.ts';
 import { namedFiles } from './namedFiles.ts';
 
 /** A file or a variable that the folder lacks. */
-export interface Supply {
+export interface MissingInput {
   readonly name: string;
   readonly reason: string;
 }
@@ -21,8 +21,8 @@ export interface Needs {
   readonly programs: readonly string[];
   /** The variables of `env`, and the commands under names such as `write_command`. */
   readonly variables: Readonly<Record<string, string>>;
-  readonly withheldFiles: readonly Supply[];
-  readonly withheldVariables: readonly Supply[];
+  readonly withheldFiles: readonly MissingInput[];
+  readonly withheldVariables: readonly MissingInput[];
 }
 
 function reasonToWithhold(path: string): string | undefined {
@@ -33,7 +33,7 @@ function reasonToWithhold(path: string): string | undefined {
   return hasSecret ? 'this program holds a secret' : undefined;
 }
 
-function withheldAmong(variables: Readonly<Record<string, string>>): readonly Supply[] {
+function withheldAmong(variables: Readonly<Record<string, string>>): readonly MissingInput[] {
   return Object.entries(variables).flatMap(([name, value]) => {
     const shown = redactOutput(value);
     if (mayBeSecret(name, value)) return { name, reason: 'its value may be a secret' };

@@ -7,17 +7,17 @@ import { placeOf } from '../file/read.ts';
 import { withoutPasswords } from '../file/secrets.ts';
 import type { Stack } from '../stack.ts';
 import { daysToStart, divertDate, variablesFor, WITH_DATE } from './date.ts';
-import type { Layout } from './layout.ts';
+import type { BackupLayout } from './layout.ts';
 
 /** The keys of `backup` that are commands. */
-export type CommandName = 'run' | 'list' | 'restore' | 'setup' | 'unlock';
+export type BackupCommandName = 'run' | 'list' | 'restore' | 'setup' | 'unlock';
 
 /** `run` is the user's job, and runs as it is. The other commands serve only the test, and must not hide an error in a pipe. */
 const STRICTLY = `if command -v bash >/dev/null; then exec bash -o pipefail -c "$KIT_COMMAND"; fi
   if (set -o pipefail) 2>/dev/null; then exec sh -o pipefail -c "$KIT_COMMAND"; fi
   exec sh -c "$KIT_COMMAND"`;
 
-const scripts: Readonly<Record<CommandName, string>> = {
+const scripts: Readonly<Record<BackupCommandName, string>> = {
   run: `${WITH_DATE}\nexec sh -c "$KIT_COMMAND" 2>&1`,
   // A pattern or a `grep` that matches nothing is no error of a listing.
   list: 'exec sh -c "$KIT_COMMAND"',
@@ -28,7 +28,7 @@ const scripts: Readonly<Record<CommandName, string>> = {
 };
 
 /** How a command has ended. */
-export interface Ended {
+export interface CommandEnd {
   /** The end of what it has printed. */
   readonly output: string;
   /** A sentence with its exit code and its last words; absent if it has succeeded. */
@@ -48,11 +48,11 @@ export class BackupCommands {
 
   constructor(
     private readonly stack: Pick<Stack, 'launch' | 'containerOf'>,
-    private readonly layout: Layout,
+    private readonly layout: BackupLayout,
   ) {}
 
   /** Runs a command to its end. One that the block lacks does nothing. */
-  async attempt(name: CommandName, variables: Readonly<Record<string, string>> = {}): Promise<Ended> {
+  async attempt(name: BackupCommandName, variables: Readonly<Record<string, string>> = {}): Promise<CommandEnd> {
     const { backup, restorer } = this.layout;
     const command = backup[name];
     if (command === undefined) return { output: '' };

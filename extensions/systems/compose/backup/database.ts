@@ -7,15 +7,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { durations } from '../../../host/durations.ts';
 import { JobError } from '../../backups/job/errors.ts';
-import type { Query } from '../../backups/job/sources/dialect.ts';
+import type { SelectRows } from '../../backups/job/sources/dialect.ts';
 import type { Client, Operations } from '../../clients/client.ts';
 import type { MongodbClient } from '../../clients/mongodb.ts';
 import { postgres } from '../../clients/postgres.ts';
 import type { SqlClient } from '../../clients/sql.ts';
-import { openClient, type Roles } from '../clients.ts';
+import { openClient, type WriteRoles } from '../clients.ts';
 import type { Disks } from '../disks.ts';
 import type { Stack } from '../stack.ts';
-import type { Layout } from './layout.ts';
+import type { BackupLayout } from './layout.ts';
 
 const SAVE = 'rm -rf /images/$2; mkdir -p /images/$2; cp -a $1/. /images/$2';
 /** The folder itself keeps its owner, as a new volume gets that from the image. */
@@ -34,15 +34,15 @@ export interface RestoreDisks {
 }
 
 /** The one node of a copy, and the kit's connection to it. */
-export class Database {
+export class DatabaseNode {
   #client: Client | undefined;
   #operations: Operations | undefined;
   #isSetAside = false;
 
   constructor(
     private readonly stack: Stack,
-    private readonly layout: Layout,
-    private readonly roles: Roles,
+    private readonly layout: BackupLayout,
+    private readonly roles: WriteRoles,
     private readonly disks: RestoreDisks,
     private readonly deadlineMs: number,
   ) {}
@@ -106,7 +106,7 @@ export class Database {
   }
 
   /** Runs a statement on the server that was last started. */
-  readonly query: Query = async (statement) => {
+  readonly query: SelectRows = async (statement) => {
     const client = this.#client;
     if (client === undefined || !speaksSql(client)) throw new RangeError('no SQL server is connected');
     return client.query(this.layout.node, statement);

@@ -9,7 +9,7 @@ import { persistently } from '../../../host/containers/attempts.ts';
 import { durations } from '../../../host/durations.ts';
 import type { Disks } from '../disks.ts';
 import type { Stack } from '../stack.ts';
-import type { Layout } from './layout.ts';
+import type { BackupLayout } from './layout.ts';
 import { SAMPLE_BYTES } from './sample.ts';
 
 const TABLE = 'inet tabletproof-hold';
@@ -53,7 +53,7 @@ export class Hold {
   /** @param data the disks of the database. */
   constructor(
     private readonly stack: Stack,
-    private readonly layout: Layout,
+    private readonly layout: BackupLayout,
     private readonly data: Disks,
   ) {}
 

@@ -12,7 +12,7 @@ import { propertiesOf } from '../../scenarios/kind.ts';
 import { isForData, isWithin, normalized, serverFolderOf, sourceKey } from '../copy/dataFolders.ts';
 import { GATE } from '../copy/gate.ts';
 import { backupFaults, type WrittenBackup } from '../file/backup.ts';
-import { type Cluster, clusterWith } from '../file/cluster.ts';
+import { clusterWith, type DeclaredCluster } from '../file/cluster.ts';
 import { bucketServicesOf, FOR_A_REMOTE, redirectedTo, remoteOf } from '../file/destinations.ts';
 import { statOf } from '../file/hostPaths.ts';
 import { type Mount, mapValues, type Project, type Service, without } from '../file/project.ts';
@@ -29,8 +29,8 @@ const FOR_BACKUPS = /backup|dump|archive|snapshot|repo|bak\b|export|dest/i;
 const CLIENTS = /\b(psql|pg_restore|mysql|mariadb|myloader|mongorestore|mongoimport|(redis|valkey)-cli)(?![\w/.:-])/;
 
 /** How the backup of a compose file is tried. */
-export interface Layout {
-  readonly cluster: Cluster;
+export interface BackupLayout {
+  readonly cluster: DeclaredCluster;
   readonly backup: WrittenBackup;
   /** The database. */
   readonly node: string;
@@ -46,7 +46,7 @@ export interface Layout {
 }
 
 /** Those of a node's folders that hold the data of its server, by the surest sign that any of them has. */
-export function dataAmong(cluster: Cluster, node: string, folders: readonly string[]): readonly string[] {
+export function dataAmong(cluster: DeclaredCluster, node: string, folders: readonly string[]): readonly string[] {
   const own = serverFolderOf(cluster, node);
   const signs = [
     (folder: string) => cluster.protocol.recognition.dataFolders?.test(folder) || (own && isWithin(own, folder)),
@@ -57,7 +57,7 @@ export function dataAmong(cluster: Cluster, node: string, folders: readonly stri
 }
 
 /** The mounts of a node that hold the data of its server. */
-export function dataMountsOf(cluster: Cluster, node: string): readonly Mount[] {
+export function dataMountsOf(cluster: DeclaredCluster, node: string): readonly Mount[] {
   const { volumes = [] } = cluster.project.services[node] ?? {};
   const writable = volumes.filter(({ read_only }) => !read_only);
   const folders = dataAmong(
@@ -68,7 +68,7 @@ export function dataMountsOf(cluster: Cluster, node: string): readonly Mount[] {
   return writable.filter(({ target }) => folders.includes(normalized(target)));
 }
 
-function flawsOf({ files, nodes, block }: Cluster, backup: WrittenBackup): readonly Flaw[] {
+function flawsOf({ files, nodes, block }: DeclaredCluster, backup: WrittenBackup): readonly Flaw[] {
   const { service, notPromised = {} } = backup;
   const job = viewOf(files.project, service);
   const socket = job.service.volumes?.find(({ source }) => /(docker|podman)\.sock$/.test(source ?? ''));
@@ -153,7 +153,7 @@ function backupFoldersOf(
  * Gives undefined if the block has no backup.
  * @throws DataError if the backup cannot be tried, or its service is unsafe.
  */
-export function layoutOf(first: Cluster): Layout | undefined {
+export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
   const { backup, procedures: _, entry: _entry, skip = [], ...block } = first.block;
   if (backup === undefined) return undefined;
   const flaws = flawsOf(first, backup);

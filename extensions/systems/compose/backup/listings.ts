@@ -30,7 +30,7 @@ const ownFiles = (id: string, contents: Contents): readonly string[] =>
   [...contents.keys()].filter((path) => path.includes(basename(id)));
 
 /** The listings of one copy. */
-export class Listings {
+export class ComposeListings {
   /** Whether a run was seen to read the data of the database. */
   hasJobRead = false;
   /** Whether the latest run has met a fault. */

@@ -7,7 +7,7 @@ import { BEGINNING, MIDDLE } from '../../backups/steps.ts';
 import { FOR_A_REMOTE, remoteProgramOf } from '../file/destinations.ts';
 import { viewOf } from '../file/view.ts';
 import { Hold, type Reading } from './hold.ts';
-import type { Listings } from './listings.ts';
+import type { ComposeListings } from './listings.ts';
 import type { Parts } from './parts.ts';
 
 const { writerMs, pollMs } = durations.composeBackup;
@@ -17,7 +17,7 @@ const ROUNDS_WHILE_HELD = 3;
 const OF_THE_NETWORK = /resol|lookup|network|connect|timed? ?out|remote|upload/i;
 
 /** The runs of one copy's job. */
-export class Nights {
+export class ComposeNights {
   /** Whether the fault of the database has taken effect in the latest run. */
   hasFaultStruck = false;
   readonly #hold: Hold;
@@ -29,7 +29,7 @@ export class Nights {
 
   constructor(
     private readonly parts: Parts,
-    private readonly listings: Listings,
+    private readonly listings: ComposeListings,
   ) {
     this.#hold = new Hold(parts.stack, parts.layout, parts.volumes.data);
   }

@@ -20,17 +20,17 @@ import type { Blueprint } from '../stack.ts';
 import { runSetup } from '../startup.ts';
 import { KitBucket } from './bucket.ts';
 import { BackupCommands } from './commands.ts';
-import { Database } from './database.ts';
-import type { Layout } from './layout.ts';
-import { Listings } from './listings.ts';
-import { Nights } from './nights.ts';
+import { DatabaseNode } from './database.ts';
+import type { BackupLayout } from './layout.ts';
+import { ComposeListings } from './listings.ts';
+import { ComposeNights } from './nights.ts';
 import type { Parts } from './parts.ts';
 import { Sample, SPARE_ID } from './sample.ts';
 import { Structure } from './structure.ts';
 import { Volumes } from './volumes.ts';
 
 /** The faults that the engine, the store or the block leave out, with the reasons. */
-function faultsLeftOut({ obstacles }: Blueprint, layout: Layout): Readonly<Record<string, string>> {
+function faultsLeftOut({ obstacles }: Blueprint, layout: BackupLayout): Readonly<Record<string, string>> {
   const { backup, cluster, readsFiles } = layout;
   const noHold = readsFiles ? obstacles.loopDevices : obstacles.firewall;
   const declared = Object.entries({ ...cluster.block.notPromised, ...backup.notPromised });
@@ -41,7 +41,7 @@ function faultsLeftOut({ obstacles }: Blueprint, layout: Layout): Readonly<Recor
   };
 }
 
-function notesOn({ backup, node, isOffline, usesKitBucket }: Layout): readonly string[] {
+function notesOn({ backup, node, isOffline, usesKitBucket }: BackupLayout): readonly string[] {
   const how = isOffline ? `onto the empty disk of ${node}, which was started afterwards` : `into a new, empty ${node}`;
   return [
     `The backups of ${backup.service} were restored ${how} (see offline under backup). Nothing but that database was compared.`,
@@ -51,7 +51,7 @@ function notesOn({ backup, node, isOffline, usesKitBucket }: Layout): readonly s
 }
 
 /** The members of the driver that the block declares. */
-function declarationsOf(blueprint: Blueprint, layout: Layout) {
+function declarationsOf(blueprint: Blueprint, layout: BackupLayout) {
   const { backup, cluster } = layout;
   const { keep = 1, keepDays, notPromised = {} } = backup;
   const ids = propertiesOf(serviceBackups).map(({ id }) => id);
@@ -71,7 +71,7 @@ function declarationsOf(blueprint: Blueprint, layout: Layout) {
   };
 }
 
-async function startParts(starts: FirstStart, layout: Layout, settleMs: number): Promise<Parts> {
+async function startParts(starts: FirstStart, layout: BackupLayout, settleMs: number): Promise<Parts> {
   Scope.host()?.leave('containers');
   const bucket = layout.usesKitBucket ? await KitBucket.start() : undefined;
   // A first start may already archive its log into the bucket, which each copy has for itself.
@@ -83,7 +83,7 @@ async function startParts(starts: FirstStart, layout: Layout, settleMs: number):
   await scout.close();
   const volumes = new Volumes(stack, layout);
   await volumes.addScripts();
-  const database = new Database(stack, layout, roles, volumes, settleMs);
+  const database = new DatabaseNode(stack, layout, roles, volumes, settleMs);
   await database.keepEmptyState();
   return {
     layout,
@@ -97,7 +97,7 @@ async function startParts(starts: FirstStart, layout: Layout, settleMs: number):
   };
 }
 
-async function openCopy(starts: FirstStart, layout: Layout, isFirst: boolean): Promise<Backups> {
+async function openCopy(starts: FirstStart, layout: BackupLayout, isFirst: boolean): Promise<Backups> {
   const declarations = declarationsOf(starts.blueprint, layout);
   const parts = await startParts(starts, layout, declarations.settleMs);
   const { commands, database, stack } = parts;
@@ -110,8 +110,8 @@ async function openCopy(starts: FirstStart, layout: Layout, isFirst: boolean): P
   await parts.structure.create();
   const { failure } = await commands.attempt('setup');
   if (failure !== undefined) throw commands.mistake(failure);
-  const listings = new Listings(parts);
-  const nights = new Nights(parts, listings);
+  const listings = new ComposeListings(parts);
+  const nights = new ComposeNights(parts, listings);
   async function unlock(): Promise<void> {
     await database.live();
     await commands.attempt('unlock');
@@ -136,7 +136,7 @@ async function openCopy(starts: FirstStart, layout: Layout, isFirst: boolean): P
 }
 
 /** Opens the backup job of a compose file. The blueprint is that of the layout's cluster. */
-export function backupService(blueprint: Blueprint, layout: Layout): OpenSystem<Backups> {
+export function backupService(blueprint: Blueprint, layout: BackupLayout): OpenSystem<Backups> {
   const idle = [layout.backup.service, layout.restorer].filter((service) => service !== layout.node);
   const starts = new FirstStart(blueprint, idle);
   let copies = 0;

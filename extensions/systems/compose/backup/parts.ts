@@ -3,18 +3,18 @@
 import type { Stack } from '../stack.ts';
 import type { KitBucket } from './bucket.ts';
 import type { BackupCommands } from './commands.ts';
-import type { Database } from './database.ts';
-import type { Layout } from './layout.ts';
+import type { DatabaseNode } from './database.ts';
+import type { BackupLayout } from './layout.ts';
 import type { Sample } from './sample.ts';
 import type { Structure } from './structure.ts';
 import { type Contents, contentsOf, type Volumes } from './volumes.ts';
 
 /** What the runs of the job and the restores of its backups share. */
 export interface Parts {
-  readonly layout: Layout;
+  readonly layout: BackupLayout;
   readonly stack: Stack;
   readonly commands: BackupCommands;
-  readonly database: Database;
+  readonly database: DatabaseNode;
   readonly sample: Sample;
   readonly structure: Structure;
   readonly volumes: Volumes;

@@ -4,11 +4,11 @@
  */
 
 import {
-  type Dialect,
   type Item,
   mysqlDialect,
   postgresDialect,
-  type Query,
+  type SelectRows,
+  type SourceDialect,
 } from '../../backups/job/sources/dialect.ts';
 import { differencesFrom } from '../../backups/job/sources/variedRows.ts';
 import { memberOf } from '../../clients/answers.ts';
@@ -30,18 +30,18 @@ const tablesWith = (counter: string): readonly string[] => [
 ];
 
 /** The server that runs now, be it the live or a restored one. */
-export interface Server {
-  readonly query: Query;
+export interface QueriedServer {
+  readonly query: SelectRows;
   command(command: object): Promise<unknown>;
 }
 
 /** How one kind of database gets its structure, and shows it. */
 interface Design {
-  create(server: Server): Promise<unknown>;
-  items(server: Server): Promise<readonly Item[]>;
+  create(server: QueriedServer): Promise<unknown>;
+  items(server: QueriedServer): Promise<readonly Item[]>;
 }
 
-function inSql(dialect: Dialect, statements: readonly string[]): Design {
+function inSql(dialect: SourceDialect, statements: readonly string[]): Design {
   return {
     async create({ query }) {
       for (const statement of statements) await query(statement);
@@ -89,7 +89,7 @@ export class Structure {
 
   constructor(
     protocol: string,
-    private readonly server: Server,
+    private readonly server: QueriedServer,
   ) {
     this.#design = byProtocol.get(protocol);
   }

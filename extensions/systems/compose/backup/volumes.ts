@@ -9,7 +9,7 @@ import { statOf } from '../file/hostPaths.ts';
 import { smallText } from '../file/mounted.ts';
 import type { Mount } from '../file/project.ts';
 import type { Stack } from '../stack.ts';
-import { dataAmong, dataMountsOf, type Layout } from './layout.ts';
+import { type BackupLayout, dataAmong, dataMountsOf } from './layout.ts';
 
 /** A file or an object. */
 export interface Stored {
@@ -79,7 +79,7 @@ export class Volumes {
 
   constructor(
     private readonly stack: Stack,
-    private readonly layout: Layout,
+    private readonly layout: BackupLayout,
   ) {
     const { cluster, node, backup } = layout;
     const { disks } = stack.blueprint.storage;

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../../adapters/testing/cleanup.ts';
-import type { Cluster } from '../file/cluster.ts';
+import type { DeclaredCluster } from '../file/cluster.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { isRestarted } from '../file/restartPolicy.ts';
 import { clusterOf } from '../testing/projects.ts';
@@ -22,7 +22,7 @@ const bind = (source: string, target: string, read_only = false): Mount => ({
 });
 const volume = (source: string, target: string): Mount => ({ type: 'volume', source, target });
 
-function rewritten(cluster: Cluster, mountsCopies = true) {
+function rewritten(cluster: DeclaredCluster, mountsCopies = true) {
   const copy = {
     name: 'copy',
     labels: { own: '1' },

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { isObject } from '../../../../model/util/json.ts';
 import type { Block } from '../file/block.ts';
-import type { Cluster } from '../file/cluster.ts';
+import type { DeclaredCluster } from '../file/cluster.ts';
 import { holdsData } from '../file/conventions.ts';
 import { statOf } from '../file/hostPaths.ts';
 import type { Mount, Project } from '../file/project.ts';
@@ -47,7 +47,7 @@ function isEmptyOrMissing(folder: string): boolean {
 
 /** Whether a folder in the container of any service is, or contains, one for data. */
 export function isForData(
-  { project, block, nodes }: Cluster,
+  { project, block, nodes }: DeclaredCluster,
   service: string,
   images: ImageVolumes,
   folder: string,
@@ -61,20 +61,23 @@ export function isForData(
 }
 
 /** The folders of a node that lie in memory. */
-export function memoryFoldersOf({ project }: Cluster, node: string): readonly string[] {
+export function memoryFoldersOf({ project }: DeclaredCluster, node: string): readonly string[] {
   const { volumes = [], tmpfs = [] } = project.services[node] ?? {};
   const mounts = volumes.filter((mount) => mount.type === 'tmpfs' || memoryOptions(project, mount) !== undefined);
   return [...mounts.map(({ target }) => target), ...tmpfs.map((each) => each.replace(/:.*/, ''))].map(normalized);
 }
 
 /** The folder that a node's settings give its server for the data, or else the one that it takes unasked. */
-export function serverFolderOf({ project, protocol: { recognition } }: Cluster, node: string): string | undefined {
+export function serverFolderOf(
+  { project, protocol: { recognition } }: DeclaredCluster,
+  node: string,
+): string | undefined {
   const view = viewOf(project, node);
   return view.setting(recognition.dataFrom)?.value ?? recognition.presetData?.(view);
 }
 
 /** Where a node's server keeps its data below the working folder of its container, unless a mount holds that. */
-export function unmountedDataOf(cluster: Cluster, node: string, workingFolder: string): readonly string[] {
+export function unmountedDataOf(cluster: DeclaredCluster, node: string, workingFolder: string): readonly string[] {
   const { volumes = [], working_dir } = cluster.project.services[node] ?? {};
   const given = serverFolderOf(cluster, node) ?? '/';
   const folder = posix.resolve('/', typeof working_dir === 'string' ? working_dir : workingFolder, given);
@@ -88,7 +91,7 @@ export function unmountedDataOf(cluster: Cluster, node: string, workingFolder: s
  * @param ofImage the variables that the image sets.
  */
 export function staysEmpty(
-  cluster: Cluster,
+  cluster: DeclaredCluster,
   node: string,
   volume: string,
   ofImage: ReadonlyMap<string, string>,
@@ -106,7 +109,7 @@ export function staysEmpty(
 }
 
 /** The data folders of a node: those of the block, or else its volumes and the mounts at usual places. */
-export function dataFoldersOf(cluster: Cluster, node: string, images: ImageVolumes): readonly string[] {
+export function dataFoldersOf(cluster: DeclaredCluster, node: string, images: ImageVolumes): readonly string[] {
   const { project, nodes, block } = cluster;
   const { volumes: mounts = [] } = project.services[node] ?? {};
   const ofOtherNodes = nodes
@@ -134,7 +137,7 @@ export function dataFoldersOf(cluster: Cluster, node: string, images: ImageVolum
 }
 
 /** The innermost mount of a node that holds a folder. */
-export function mountAround({ project }: Cluster, node: string, folder: string): Mount | undefined {
+export function mountAround({ project }: DeclaredCluster, node: string, folder: string): Mount | undefined {
   const around = project.services[node]?.volumes?.filter(({ target }) => isWithin(folder, normalized(target)));
   return around?.toSorted((one, other) => other.target.length - one.target.length)[0];
 }
@@ -146,7 +149,12 @@ export function mountAround({ project }: Cluster, node: string, folder: string):
 export type Backing = 'container' | 'anonymous' | 'named';
 
 /** @param declared the folders that the node's image declares by `VOLUME`. */
-export function backingOf(cluster: Cluster, node: string, folder: string, declared: readonly string[]): Backing {
+export function backingOf(
+  cluster: DeclaredCluster,
+  node: string,
+  folder: string,
+  declared: readonly string[],
+): Backing {
   const mount = mountAround(cluster, node, folder);
   const ofImage = declared.filter((path) => isWithin(folder, path));
   if (mount === undefined) return ofImage.length > 0 ? 'anonymous' : 'container';

@@ -3,7 +3,7 @@
  * publishes no port of a closed network.
  */
 
-import type { Cluster, Endpoint } from '../file/cluster.ts';
+import type { DeclaredCluster, ServicePort } from '../file/cluster.ts';
 import type { Service } from '../file/project.ts';
 
 export const GATE = 'tabletproof-gate';
@@ -19,18 +19,22 @@ const CONNECT = `$^F = 9; my ($port, @hosts) = @ARGV;
   }`;
 
 /** Each endpoint of the client, with the port of the gate that leads to it. */
-export function gatePorts({ nodeEndpoints, entry, locators }: Cluster): readonly (readonly [Endpoint, number])[] {
+export function gatePorts({
+  nodeEndpoints,
+  entry,
+  locators,
+}: DeclaredCluster): readonly (readonly [ServicePort, number])[] {
   return [...nodeEndpoints, ...entry, ...locators].map((endpoint, nth) => [endpoint, FIRST_PORT + nth]);
 }
 
 /** For a service in several networks, the name that stands for its address in each of them. */
-export function namesByNetwork({ project }: Cluster, service: string): ReadonlyMap<string, string> {
+export function namesByNetwork({ project }: DeclaredCluster, service: string): ReadonlyMap<string, string> {
   const networks = Object.keys(project.services[service]?.networks ?? {});
   return new Map(networks.length > 1 ? networks.map((each, nth) => [each, `${service}-tabletproof-${nth + 1}`]) : []);
 }
 
 /** A server may listen in only one of its networks, so each connection tries them all. */
-function wayTo(cluster: Cluster, { service, port }: Endpoint): string {
+function wayTo(cluster: DeclaredCluster, { service, port }: ServicePort): string {
   const { network_mode: mode = '' } = cluster.project.services[service] ?? {};
   const owner = mode.startsWith('service:') ? mode.slice('service:'.length) : service;
   const hosts = [...namesByNetwork(cluster, owner).values()];
@@ -40,7 +44,7 @@ function wayTo(cluster: Cluster, { service, port }: Endpoint): string {
 }
 
 /** The settings of the gate, without its image. */
-export function gate(cluster: Cluster, networks: readonly string[]): Service {
+export function gate(cluster: DeclaredCluster, networks: readonly string[]): Service {
   const relays = gatePorts(cluster).map(
     ([endpoint, own]) =>
       `socat -b65536 TCP4-LISTEN:${own},fork,reuseaddr,nodelay,backlog=256 ${wayTo(cluster, endpoint)} &`,

@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path';
 import type { Flaw } from '../../../../model/util/flaw.ts';
-import type { Cluster } from '../file/cluster.ts';
+import type { DeclaredCluster } from '../file/cluster.ts';
 import { statOf } from '../file/hostPaths.ts';
 import type { Disk, Storage } from './storage.ts';
 import { foreignStorage } from './volumes.ts';
@@ -19,7 +19,7 @@ function placesOf(disks: readonly Disk[]): string {
 }
 
 /** The mounted files that do not exist. Docker puts an empty folder in the place of each, which only some services bear. */
-export function missingFiles({ project, files }: Cluster): readonly Flaw[] {
+export function missingFiles({ project, files }: DeclaredCluster): readonly Flaw[] {
   return Object.entries(project.services).flatMap(([name, { volumes = [] }]) =>
     volumes
       .filter(({ type, source = '', target }) => type === 'bind' && FILE_NAME.test(target) && !statOf(source))
@@ -33,7 +33,7 @@ export function missingFiles({ project, files }: Cluster): readonly Flaw[] {
 }
 
 /** Sentences for the verdict. */
-export function notesOn(cluster: Cluster, { disks, volumes }: Storage): readonly string[] {
+export function notesOn(cluster: DeclaredCluster, { disks, volumes }: Storage): readonly string[] {
   const { project, files } = cluster;
   const mountsOf = (node: string) => project.services[node]?.volumes ?? [];
   const bare = disks.filter(({ backing }) => backing === 'container');

@@ -6,13 +6,13 @@
  * - The gate relays ports on 127.0.0.1 to the services.
  * - The copier fills the volumes that replace folders and files of the host, before any other service starts.
  */
-import type { Cluster } from '../file/cluster.ts';
+import type { DeclaredCluster } from '../file/cluster.ts';
 import {
   type Attachment,
   type Mount,
   mapValues,
+  type OtherSettings,
   type Service,
-  type Settings,
   type Subnet,
   without,
 } from '../file/project.ts';
@@ -28,7 +28,7 @@ const OUTER_NETWORK = 'tabletproof-outer';
 export const FILES = 'files';
 
 /** What differs between two copies of a cluster, or depends on the engine. */
-export interface Copy {
+export interface CopyOptions {
   /** The name of the project, which no other has. */
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -42,7 +42,7 @@ export interface Copy {
 }
 
 /** A compose file, ready for JSON. */
-export interface Rewritten extends Settings {
+export interface Rewritten extends OtherSettings {
   readonly services: Readonly<Record<string, Service>>;
 }
 
@@ -59,12 +59,12 @@ export const holderOf = (service: string): string => `${service}-tabletproof-net
 export const nameInEngine = (copy: string, name: string): string => `${copy}-${name}`;
 
 /** The services that can be cut off: the nodes, and those on a node's side. */
-export function heldServices({ nodes, block }: Cluster): readonly string[] {
+export function heldServices({ nodes, block }: DeclaredCluster): readonly string[] {
   return [...nodes, ...Object.keys(block.sides ?? {})];
 }
 
 /** All names by which other services may reach a service. */
-export function namesOf({ project }: Cluster, name: string): readonly string[] {
+export function namesOf({ project }: DeclaredCluster, name: string): readonly string[] {
   const { container_name, hostname, networks = {} } = project.services[name] ?? {};
   const links = Object.values(project.services).flatMap(({ links = [] }) => links.map((link) => link.split(':')));
   const all = [
@@ -78,7 +78,9 @@ export function namesOf({ project }: Cluster, name: string): readonly string[] {
 }
 
 /** The networks to which the file gives subnets, with those. Only one copy of such a file can run at a time. */
-export function fixedNetworks({ project }: Cluster): readonly (readonly [name: string, subnets: readonly Subnet[]])[] {
+export function fixedNetworks({
+  project,
+}: DeclaredCluster): readonly (readonly [name: string, subnets: readonly Subnet[]])[] {
   const isJoined = (name: string) => Object.values(project.services).some(({ networks = {} }) => name in networks);
   return Object.entries(networksOf(project))
     .map(([name, network]) => [name, ipv4Subnets(network)] as const)
@@ -88,13 +90,13 @@ export function fixedNetworks({ project }: Cluster): readonly (readonly [name: s
 /** Without an address on the bridge, the host itself is out of reach too. */
 export const CLOSED_BRIDGE = { 'com.docker.network.bridge.inhibit_ipv4': 'true' };
 
-function closedNetwork(cluster: Cluster, name: string, copy: Copy): Settings {
+function closedNetwork(cluster: DeclaredCluster, name: string, copy: CopyOptions): OtherSettings {
   return fixedNetworks(cluster).some(([fixed]) => fixed === name)
     ? { external: true, name: nameInEngine(copy.name, name) }
     : { internal: true, enable_ipv6: false, driver_opts: CLOSED_BRIDGE, labels: copy.labels };
 }
 
-function networkingOf(cluster: Cluster, name: string, { network_mode: mode, networks = {} }: Service): Service {
+function networkingOf(cluster: DeclaredCluster, name: string, { network_mode: mode, networks = {} }: Service): Service {
   if (mode === 'none') return { network_mode: mode };
   if (mode?.startsWith('service:')) {
     const owner = mode.slice('service:'.length);
@@ -108,7 +110,7 @@ function networkingOf(cluster: Cluster, name: string, { network_mode: mode, netw
   return { networks: mapValues(mode === undefined ? networks : { default: null }, attach), dns: ['127.0.0.1'] };
 }
 
-const commonSettings = ({ labels }: Copy): Service => ({
+const commonSettings = ({ labels }: CopyOptions): Service => ({
   labels,
   pull_policy: 'never',
   logging: { driver: 'json-file' },
@@ -121,13 +123,23 @@ const permissionsOf = ({ mode }: Access): string => (mode & 0o7777).toString(8).
  * Compose must not look for it, since the copier makes it only after the containers were created. Where no copy can be
  * mounted, the services may only read the original.
  */
-function copiedFile({ source, ...mount }: Mount, { files }: Storage, { filesFolder }: Copy): Mount & Settings {
+function copiedFile(
+  { source, ...mount }: Mount,
+  { files }: Storage,
+  { filesFolder }: CopyOptions,
+): Mount & OtherSettings {
   if (filesFolder === undefined)
     return { ...mount, type: 'bind', source: files[Number(source)] ?? '', read_only: true };
   return { ...mount, type: 'bind', source: `${filesFolder}/${source}`, bind: { create_host_path: true } };
 }
 
-function confined(cluster: Cluster, storage: Storage, copy: Copy, name: string, service: Service): Service {
+function confined(
+  cluster: DeclaredCluster,
+  storage: Storage,
+  copy: CopyOptions,
+  name: string,
+  service: Service,
+): Service {
   const hasCopier = storage.files.length > 0 || storage.volumes.some(({ replaces }) => replaces !== undefined);
   return {
     ...without(service, [...droppedKeys, 'networks', 'network_mode']),
@@ -146,7 +158,7 @@ function confined(cluster: Cluster, storage: Storage, copy: Copy, name: string, 
   };
 }
 
-function withHolder(name: string, service: Service, copy: Copy): Record<string, Service> {
+function withHolder(name: string, service: Service, copy: CopyOptions): Record<string, Service> {
   const ofNetwork = Object.keys(service.sysctls ?? {}).filter((key) => key.startsWith('net.'));
   const ownSysctls = without(service.sysctls ?? {}, ofNetwork);
   const own = without(service, networkKeys);
@@ -170,7 +182,7 @@ export function accessScript(folder: string, access: Access | undefined): string
   return `chown ${access.uid}:${access.gid} ${folder}; chmod ${permissionsOf(access)} ${folder}`;
 }
 
-function copier({ volumes, files }: Storage, copy: Copy): Record<string, Service> {
+function copier({ volumes, files }: Storage, copy: CopyOptions): Record<string, Service> {
   const replacing = volumes.flatMap(({ volume, replaces }) => (replaces ? [{ volume, ...replaces }] : []));
   const copied = replacing.filter(({ isCopied }) => isCopied);
   const steps = replacing.map(({ volume, access, isCopied }) =>
@@ -196,7 +208,7 @@ function copier({ volumes, files }: Storage, copy: Copy): Record<string, Service
 }
 
 /** The compose file of one copy of a cluster. Its fixed networks, and the volumes of its disks and files, must exist already. */
-export function rewrite(cluster: Cluster, storage: Storage, copy: Copy): Rewritten {
+export function rewrite(cluster: DeclaredCluster, storage: Storage, copy: CopyOptions): Rewritten {
   const { project } = cluster;
   const { labels } = copy;
   const networks = networksOf(project);

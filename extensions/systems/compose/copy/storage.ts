@@ -13,7 +13,7 @@ import type { Stats } from 'node:fs';
 import { posix } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
-import type { Cluster } from '../file/cluster.ts';
+import type { DeclaredCluster } from '../file/cluster.ts';
 import { isSystemPath, specialKind, statOf, survey } from '../file/hostPaths.ts';
 import type { Mount, Service } from '../file/project.ts';
 import { errorOf } from '../file/read.ts';
@@ -72,7 +72,7 @@ function expectOrdinary(path: string): Stats | undefined {
   return stats;
 }
 
-function pathFlaw({ nodes }: Cluster, service: string, key: string, path: string, error: unknown): Flaw {
+function pathFlaw({ nodes }: DeclaredCluster, service: string, key: string, path: string, error: unknown): Flaw {
   const reason = error instanceof UnsafePath ? error.message : `cannot be checked (${messageOf(error)})`;
   return refusal(service, key, `has ${path || 'a path'}, which ${reason}`, nodes);
 }
@@ -96,7 +96,7 @@ export class Storage {
   readonly #disksBySource = new Map<string, Disk[]>();
 
   constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: DeclaredCluster,
     private readonly images: ImageVolumes,
     private readonly declared: ImageVolumes,
     readonly places: Places = { disks: new Map(), volumes: new Map(), files: [] },
@@ -271,7 +271,7 @@ export class Storage {
  * Refuses sockets, devices and the host's system, which needs no image and so no engine.
  * @throws DataError
  */
-export function expectOrdinaryMounts(cluster: Cluster): void {
+export function expectOrdinaryMounts(cluster: DeclaredCluster): void {
   const { files, project } = cluster;
   const flaws = Object.entries(project.services).flatMap(([name, { volumes = [] }]) =>
     volumes.flatMap(({ type, source = '' }) => {
@@ -291,7 +291,12 @@ export function expectOrdinaryMounts(cluster: Cluster): void {
  * @param declared those of `images` that the images declare by `VOLUME`.
  * @throws DataError with each mount that cannot be made safe.
  */
-export function storageFor(cluster: Cluster, images: ImageVolumes, before?: Storage, declared = images): Storage {
+export function storageFor(
+  cluster: DeclaredCluster,
+  images: ImageVolumes,
+  before?: Storage,
+  declared = images,
+): Storage {
   const storage = new Storage(cluster, images, declared, before?.places);
   if (storage.flaws.length > 0) throw errorOf(cluster.files, storage.flaws);
   return storage;

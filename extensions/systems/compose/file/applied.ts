@@ -9,7 +9,7 @@ import type { Flaw } from '../../../../model/util/flaw.ts';
 import { isObject } from '../../../../model/util/json.ts';
 import { distinctBy } from '../../../../model/util/lists.ts';
 import { type Block, checkBlockForm, containersOf } from './block.ts';
-import { type Cluster, clusterWith } from './cluster.ts';
+import { clusterWith, type DeclaredCluster } from './cluster.ts';
 import { type Project, without } from './project.ts';
 import { errorOf, expectFewContainers, readMerged } from './read.ts';
 import { imageName, viewOf } from './view.ts';
@@ -18,14 +18,14 @@ import { imageName, viewOf } from './view.ts';
 const FIXED_KEYS = ['networks', 'network_mode', 'hostname', 'container_name'];
 
 /** The services that differ between two clusters. */
-export interface Difference {
+export interface ChangedServices {
   readonly added: readonly string[];
   readonly changed: readonly string[];
   readonly removed: readonly string[];
 }
 
 /** Whether a new service runs the same server as a node does. A job in that image has another program, or only a shell. */
-function looksLikeNode(project: Project, name: string, before: Cluster): boolean {
+function looksLikeNode(project: Project, name: string, before: DeclaredCluster): boolean {
   const view = viewOf(project, name);
   const isAlike = (node: string): boolean => {
     const other = viewOf(before.project, node);
@@ -38,7 +38,7 @@ function looksLikeNode(project: Project, name: string, before: Cluster): boolean
 }
 
 /** The block of the cluster before, with the nodes that the file adds and without those that it removes. */
-function blockAfter(before: Cluster, merged: Block, project: Project): Block {
+function blockAfter(before: DeclaredCluster, merged: Block, project: Project): Block {
   const { block } = before;
   const started = Object.keys(without(project.services, block.skip ?? []));
   const isStarted = (name: string) =>
@@ -71,7 +71,7 @@ function firstContainersOf(project: Project): Readonly<Record<string, string>> {
  * @param file relative to the folder of the first compose file, as all paths in Compose are.
  * @throws DataError if the merged files are wrong or unsafe.
  */
-export async function applied(before: Cluster, file: string): Promise<Cluster> {
+export async function applied(before: DeclaredCluster, file: string): Promise<DeclaredCluster> {
   const { paths } = before.files;
   const read = await readMerged([...paths, isAbsolute(file) ? file : join(dirname(paths[0] ?? ''), file)]);
   const files = { ...read, project: { ...read.project, firstContainers: firstContainersOf(before.files.project) } };
@@ -92,8 +92,8 @@ function definitionOf({ services, configs = {}, secrets = {} }: Project, name: s
 }
 
 /** The nodes come last, in their order in the block. */
-export function differenceOf(before: Cluster, after: Cluster): Difference {
-  const namesIn = ({ project, nodes }: Cluster) => [...Object.keys(without(project.services, nodes)), ...nodes];
+export function differenceOf(before: DeclaredCluster, after: DeclaredCluster): ChangedServices {
+  const namesIn = ({ project, nodes }: DeclaredCluster) => [...Object.keys(without(project.services, nodes)), ...nodes];
   const [old, fresh] = [namesIn(before), namesIn(after)];
   const isChanged = (name: string) =>
     old.includes(name) && !isDeepStrictEqual(definitionOf(before.project, name), definitionOf(after.project, name));
@@ -105,9 +105,9 @@ export function differenceOf(before: Cluster, after: Cluster): Difference {
 }
 
 /** A cluster with all services that any of these ever has, each as it first appears. */
-export function unionOf(first: Cluster, later: readonly Cluster[]): Cluster {
+export function unionOf(first: DeclaredCluster, later: readonly DeclaredCluster[]): DeclaredCluster {
   const all = [first, ...later];
-  function firstOfEach<Value>(of: (each: Cluster) => Readonly<Record<string, Value>> | undefined) {
+  function firstOfEach<Value>(of: (each: DeclaredCluster) => Readonly<Record<string, Value>> | undefined) {
     const entries = all.flatMap((each) => Object.entries(of(each) ?? {}));
     return Object.fromEntries(distinctBy(entries, ([name]) => name));
   }
@@ -132,7 +132,7 @@ export function unionOf(first: Cluster, later: readonly Cluster[]): Cluster {
 }
 
 /** The settings of an applied file that would move a service in the network, or change whether it is a node. */
-export function movedServices(whole: Cluster, after: Cluster): readonly Flaw[] {
+export function movedServices(whole: DeclaredCluster, after: DeclaredCluster): readonly Flaw[] {
   return Object.entries(after.project.services).flatMap(([name, service]) => {
     const key = FIXED_KEYS.find((each) => !isDeepStrictEqual(service[each], whole.project.services[name]?.[each]));
     const pointer = `/services/${name}`;

@@ -5,7 +5,7 @@ import { isSecretName } from '../../../../reports/redactor.ts';
 import { BRACED, dotEnvIn, interpolated, type Lookup, replaceVariables } from './interpolation.ts';
 import type { ComposeFiles } from './read.ts';
 import { referenceTo, referredValue } from './references.ts';
-import { type Launch, unresolvedFiles, writtenLaunches, writtenServices, writtenVariable } from './written.ts';
+import { unresolvedFiles, type WrittenLaunch, writtenLaunches, writtenServices, writtenVariable } from './written.ts';
 
 /** A value that the files take from a variable. */
 export interface Source {
@@ -22,7 +22,7 @@ export interface Source {
 
 /** What a proposal may repeat of the files. */
 export interface AsWritten {
-  launchOf(service: string): Launch | undefined;
+  launchOf(service: string): WrittenLaunch | undefined;
   readonly sources?: readonly Source[];
 }
 

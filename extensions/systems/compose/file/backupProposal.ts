@@ -12,8 +12,8 @@ import { type BackupSite, restoringFor, withPgBackRest } from './restoreProposal
 import { passwordsOfCommand } from './secrets.ts';
 import { DASHBOARD, protocolOf } from './servers.ts';
 import { isApplication, type SeenStore } from './stores.ts';
-import { type View, viewOf } from './view.ts';
-import type { Launch } from './written.ts';
+import { type CachedServiceView, viewOf } from './view.ts';
+import type { WrittenLaunch } from './written.ts';
 
 const BACKUP_LABEL = /backup|bkup|dump|restic|borg|backrest|wal-?g|barman|kopia|duplicity/;
 const SAVES =
@@ -48,7 +48,7 @@ export interface BackupProposal {
   readonly remarks: readonly string[];
 }
 
-function isBackupService(view: View): boolean {
+function isBackupService(view: CachedServiceView): boolean {
   if (protocolOf(view) !== undefined || view.isLabelled(DASHBOARD) || /restore|verify/.test(view.name)) return false;
   // An application may mount its whole repository, with a script for backups that it never runs.
   const texts = isApplication(view) ? [view.command, ...view.scripts] : view.texts;
@@ -58,7 +58,7 @@ function isBackupService(view: View): boolean {
   );
 }
 
-function saves(job: View, node: View): boolean {
+function saves(job: CachedServiceView, node: CachedServiceView): boolean {
   const sources = node.service.volumes?.map(({ source }) => source) ?? [];
   const texts = [...Object.values(job.variables), ...job.texts];
   return (
@@ -69,7 +69,7 @@ function saves(job: View, node: View): boolean {
 }
 
 /** The scripts that a service mounts or is built with, by their paths in its container. */
-function scriptsOf(project: Project, job: View): ReadonlyMap<string, string> {
+function scriptsOf(project: Project, job: CachedServiceView): ReadonlyMap<string, string> {
   const copied = job.texts.flatMap((text) =>
     [...text.matchAll(/^COPY[ \t]+(.+)[ \t](\/\S*)[ \t]*$/gm)].flatMap(([, sources = '', to = '']) =>
       sources
@@ -122,7 +122,7 @@ function withWrittenNames(
   );
 }
 
-function writtenWordsOf(command: Launch['command'] = []): readonly string[] {
+function writtenWordsOf(command: WrittenLaunch['command'] = []): readonly string[] {
   if (typeof command !== 'string') return command.map(marked);
   return lex(marked(command)).tokens.flatMap(({ kind, text }) => (kind === 'word' ? text : []));
 }
@@ -135,7 +135,7 @@ function secretsWrittenIn(script: string): readonly string[] {
 }
 
 /** Takes each password from a variable of the service that has it. Within single quotes, a shell would not do that. */
-function withVariablesForPasswords(script: string, { variables }: View): string {
+function withVariablesForPasswords(script: string, { variables }: CachedServiceView): string {
   const passwords = secretsWrittenIn(script);
   const names = Object.keys(variables).filter(
     (name) => /PASS|PWD|SECRET/.test(name) && passwords.includes(variables[name] ?? ''),
@@ -148,7 +148,11 @@ function withVariablesForPasswords(script: string, { variables }: View): string 
 }
 
 /** The command that makes one backup, and the text of the script that does the work. */
-function runOf(project: Project, job: View, written: Launch = {}): { readonly run: string; readonly script: string } {
+function runOf(
+  project: Project,
+  job: CachedServiceView,
+  written: WrittenLaunch = {},
+): { readonly run: string; readonly script: string } {
   const isJob = (text: string): boolean => SAVES.test(text) || ARCHIVES.test(text);
   const scripts = [...scriptsOf(project, job)].filter(
     ([path, text]) => isJob(text) && !/restore|verify/.test(basename(path)),
@@ -169,7 +173,7 @@ function runOf(project: Project, job: View, written: Launch = {}): { readonly ru
 }
 
 /** The days after which a backup expires, as far as a variable or the script says. */
-function keepDaysOf(job: View, script: string): number | undefined {
+function keepDaysOf(job: CachedServiceView, script: string): number | undefined {
   const [, ofVariable] =
     Object.entries(job.variables).find(([name]) => /(KEEP|RETENTION|RETAIN)\w*_DAYS$|DAYS_TO_KEEP/.test(name)) ?? [];
   const filled = script.replace(/\$\{?(\w+)\}?/g, (variable, name: string) => job.variables[name] ?? variable);
@@ -211,7 +215,7 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
 }
 
 /** pgBackRest mostly runs in the container of the database, which names it as its `archive_command`. */
-function inNode(node: View, written?: AsWritten): Guesses | undefined {
+function inNode(node: CachedServiceView, written?: AsWritten): Guesses | undefined {
   const stanza = node.texts
     .map((text) => /pgbackrest .*?--stanza[= ]([\w-]+).* archive-push/.exec(text)?.[1])
     .find(Boolean);
@@ -230,7 +234,7 @@ function inNode(node: View, written?: AsWritten): Guesses | undefined {
 }
 
 /** Why the backup of a service cannot be tried as it is. */
-function obstacleTo(project: Project, job: View): string | undefined {
+function obstacleTo(project: Project, job: CachedServiceView): string | undefined {
   const remote = remoteOf(project, job);
   if (remote !== undefined) return `it goes to the remote in ${remote}. ${FOR_A_REMOTE}`;
   const hasSocket = job.service.volumes?.some(({ source }) => source?.endsWith('docker.sock'));

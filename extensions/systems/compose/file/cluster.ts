@@ -1,5 +1,5 @@
 /**
- * Combines a compose file and its section `x-tabletproof` into a `Cluster`: the nodes, endpoints and login that the kit
+ * Combines a compose file and its section `x-tabletproof` into a `DeclaredCluster`: the nodes, endpoints and login that the kit
  * will use. It refuses a file that is wrong or unsafe, and needs no Docker engine.
  */
 
@@ -19,7 +19,7 @@ import { notePassword, notePasswordsIn } from './secrets.ts';
 import { viewOf } from './view.ts';
 
 /** A port of a service that the client uses. */
-export interface Endpoint {
+export interface ServicePort {
   /** The name by which the client knows it. */
   readonly name: string;
   readonly service: string;
@@ -27,7 +27,7 @@ export interface Endpoint {
 }
 
 /** A cluster as the user has declared it. */
-export interface Cluster {
+export interface DeclaredCluster {
   readonly files: ComposeFiles;
   /** The services that are started, each with one container. */
   readonly project: Project;
@@ -35,10 +35,10 @@ export interface Cluster {
   readonly protocol: Protocol;
   readonly nodes: readonly string[];
   /** Those of the nodes, if they speak the protocol. */
-  readonly nodeEndpoints: readonly Endpoint[];
-  readonly entry: readonly Endpoint[];
+  readonly nodeEndpoints: readonly ServicePort[];
+  readonly entry: readonly ServicePort[];
   /** The services that the application asks for the leader. */
-  readonly locators: readonly Endpoint[];
+  readonly locators: readonly ServicePort[];
   readonly setup: readonly Command[];
   readonly repair: readonly Command[];
   readonly login: Login;
@@ -107,7 +107,7 @@ function endpointsAt(
   project: Project,
   addresses: readonly string[],
   portOf: (service: string) => number,
-): readonly Endpoint[] {
+): readonly ServicePort[] {
   return addresses.flatMap((address) => {
     const port = Number(/:(\d+)$/.exec(address)?.[1] ?? portOf(serviceIn(address)));
     return containersOf(project, serviceIn(address)).map((service) => ({ name: `${service}:${port}`, service, port }));
@@ -146,7 +146,7 @@ function findLogin(block: Block, project: Project, candidates: readonly string[]
 }
 
 /** @throws DataError if the block is missing or wrong, or the file asks for something unsafe. */
-export function clusterIn(files: ComposeFiles): Cluster {
+export function clusterIn(files: ComposeFiles): DeclaredCluster {
   expectFewContainers(files);
   const given = files.project;
   if (given['x-tabletproof'] === undefined) throw withoutBlock(files);
@@ -159,7 +159,7 @@ export function clusterIn(files: ComposeFiles): Cluster {
  * The cluster of these files by a block that was checked.
  * @throws DataError if the files ask for something unsafe.
  */
-export function clusterWith(files: ComposeFiles, block: Block): Cluster {
+export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster {
   const given = files.project;
   const { leader, backup } = block;
   // The schedule of a backup service would disturb the faults of the database, so it has a copy of its own.

@@ -5,7 +5,7 @@
 
 import { s3 } from '../../clients/s3.ts';
 import type { Project } from './project.ts';
-import { type View, viewOf } from './view.ts';
+import { type CachedServiceView, viewOf } from './view.ts';
 
 const ENDPOINT_NAME = /(^|(S3|AWS|MINIO|R2|B2|BUCKET|BACKUP)\w*_)ENDPOINT(_URL)?(_S3)?$/;
 /** restic names the endpoint, the bucket and the folder in one variable. */
@@ -18,11 +18,11 @@ const REMOTE_PROGRAM = /\b(rclone|scp|sftp|ssh|gsutil|azcopy|s3cmd|lftp|smbclien
 export const FOR_A_REMOTE =
   'For the test, point it at a mounted folder, or at an S3 bucket whose endpoint a variable names. A second compose file can do that';
 
-const variablesOf = ({ variables }: View): readonly (readonly [name: string, value: string])[] =>
+const variablesOf = ({ variables }: CachedServiceView): readonly (readonly [name: string, value: string])[] =>
   Object.entries(variables).flatMap(([name, value]) => (value ? [[name, value] as const] : []));
 
 /** Whether a text has one of the names of a service as a host. */
-export function namesHost(text: string, { name, service }: View): boolean {
+export function namesHost(text: string, { name, service }: CachedServiceView): boolean {
   const names = [name, service.container_name, service.hostname];
   return text.split(/[^\w.-]+/).some((word) => names.includes(word));
 }
@@ -34,7 +34,7 @@ function isInFile(project: Project, address: string): boolean {
 }
 
 /** The object stores of the file that a service names. */
-export function bucketServicesOf(project: Project, job: View): readonly string[] {
+export function bucketServicesOf(project: Project, job: CachedServiceView): readonly string[] {
   const texts = [...variablesOf(job).map(([, value]) => value), ...job.texts];
   return Object.keys(project.services).filter((name) => {
     const view = viewOf(project, name);
@@ -44,7 +44,11 @@ export function bucketServicesOf(project: Project, job: View): readonly string[]
 }
 
 /** The variables that lead a service to the bucket at this host in place of one outside the file. Empty if it has none. */
-export function redirectedTo(host: string, project: Project, view: View): Readonly<Record<string, string>> {
+export function redirectedTo(
+  host: string,
+  project: Project,
+  view: CachedServiceView,
+): Readonly<Record<string, string>> {
   const variables = variablesOf(view);
   const changed = variables.flatMap(([name, value]) => {
     const [, ofRestic] = RESTIC_ON_S3.exec(value) ?? [];
@@ -65,7 +69,7 @@ export function redirectedTo(host: string, project: Project, view: View): Readon
 }
 
 /** The variable that names a remote, with the sort of that remote. Its value is left out, since it may have a password. */
-export function remoteOf(project: Project, job: View): string | undefined {
+export function remoteOf(project: Project, job: CachedServiceView): string | undefined {
   return variablesOf(job).flatMap(([name, value]) => {
     const [, scheme] = REMOTE_VALUE.exec(value) ?? [];
     if (isInFile(project, value)) return [];
@@ -74,12 +78,12 @@ export function remoteOf(project: Project, job: View): string | undefined {
 }
 
 /** A program for remotes that the scripts of a service call, though perhaps not with its settings. */
-export function remoteProgramOf(job: View, command: string): string | undefined {
+export function remoteProgramOf(job: CachedServiceView, command: string): string | undefined {
   return [command, ...job.texts].map((text) => REMOTE_PROGRAM.exec(text)?.[1]).find(Boolean);
 }
 
 /** The database that the variables of a backup service name, by itself or in a URL. Of a list it is the first. */
-export function databaseOf(job: View): string | undefined {
+export function databaseOf(job: CachedServiceView): string | undefined {
   const variables = variablesOf(job);
   const [, named] = variables.find(([name]) => /^PGDATABASE$|(^|_)(DB|DATABASE)(_?NAME)?$/.test(name)) ?? [];
   const ofUrls = variables.map(([, value]) => /^(?:postgres|mysql|mongodb)\w*:\/\/[^/]+\/([\w-]+)/.exec(value)?.[1]);

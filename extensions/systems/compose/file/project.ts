@@ -20,7 +20,7 @@ import {
 } from '../../../../model/util/schema.ts';
 
 /** Settings that the kit passes on or refuses as a whole. */
-export type Settings = Readonly<Record<string, unknown>>;
+export type OtherSettings = Readonly<Record<string, unknown>>;
 
 /** An entry of a service's `volumes`. */
 export interface Mount {
@@ -54,7 +54,7 @@ export interface Hook {
 /** The settings of a service that the kit looks into. */
 interface KnownSettings {
   readonly image?: string;
-  readonly build?: Settings;
+  readonly build?: OtherSettings;
   readonly command?: readonly string[] | null;
   readonly entrypoint?: readonly string[] | null;
   readonly environment?: Readonly<Record<string, string | null>>;
@@ -71,8 +71,8 @@ interface KnownSettings {
   readonly network_mode?: string;
   readonly links?: readonly string[];
   readonly ports?: readonly { readonly target: number }[];
-  readonly sysctls?: Settings;
-  readonly depends_on?: Settings;
+  readonly sysctls?: OtherSettings;
+  readonly depends_on?: OtherSettings;
   readonly cap_add?: readonly string[];
   readonly security_opt?: readonly string[];
   readonly post_start?: readonly Hook[];
@@ -80,12 +80,12 @@ interface KnownSettings {
   readonly scale?: number;
   readonly deploy?: {
     readonly replicas?: number;
-    readonly resources?: Settings;
+    readonly resources?: OtherSettings;
     readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number };
   };
 }
 
-export type Service = KnownSettings & Settings;
+export type Service = KnownSettings & OtherSettings;
 
 /** A top-level entry of `configs` or `secrets`. */
 export interface GrantedFile {

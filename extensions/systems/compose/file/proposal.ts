@@ -19,10 +19,10 @@ import { unsafeSettings } from './safety.ts';
 import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong } from './servers.ts';
 import { isApplication, type SeenStore, storesIn } from './stores.ts';
 import { switchoverFor } from './switchovers.ts';
-import { imageName, type View, viewOf } from './view.ts';
+import { type CachedServiceView, imageName, viewOf } from './view.ts';
 
 /** A proposal for the block. */
-export interface Proposal {
+export interface BlockProposal {
   /** As YAML, with a comment on each guess. It has no password. */
   readonly block: string;
   /** Absent if the file's store is none that the kit knows. `block` then has two commands to fill in. */
@@ -38,10 +38,10 @@ interface Choice {
   readonly store: SeenStore;
   readonly stores: readonly SeenStore[];
   /** The services that are not its nodes. */
-  readonly others: readonly View[];
+  readonly others: readonly CachedServiceView[];
 }
 
-function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Guesses): Guesses {
+function leaderGuess({ leadership }: Protocol, nodes: readonly CachedServiceView[], own: Guesses): Guesses {
   if (leadership !== 'primary') return {};
   const leader = primaryAmong(nodes);
   return leader !== undefined && own.failover === undefined
@@ -50,12 +50,12 @@ function leaderGuess({ leadership }: Protocol, nodes: readonly View[], own: Gues
 }
 
 /** Several pools of MinIO, each a range of servers, share the objects between them. */
-const hasPools = ({ words }: View): boolean =>
+const hasPools = ({ words }: CachedServiceView): boolean =>
   words.filter((word) => /^https?:.*\{\d+\.\.\.\d+\}/.test(word)).length > 1;
 
 function quorumGuess(
   { leadership, isSharded }: Protocol,
-  nodes: readonly View[],
+  nodes: readonly CachedServiceView[],
   count: number,
   own: Guesses,
 ): Guesses {
@@ -77,8 +77,13 @@ function sidesGuess(nodes: readonly string[], voters: readonly string[]): Guesse
   return { sides: [sides, 'a partition cuts each voter off with this node; say where yours run'] };
 }
 
-function dataGuess(project: Project, { recognition }: Protocol, nodes: readonly View[], written?: AsWritten): Guesses {
-  const isMounted = (node: View) =>
+function dataGuess(
+  project: Project,
+  { recognition }: Protocol,
+  nodes: readonly CachedServiceView[],
+  written?: AsWritten,
+): Guesses {
+  const isMounted = (node: CachedServiceView) =>
     node.service.volumes?.some(({ type, target }) => type === 'volume' || holdsData(node, target));
   const folders = nodes.flatMap((node) => {
     const ofBitnami = /bitnami/.test(node.image) ? `/bitnami/${imageName(node.image).replace(/-.*/, '')}` : undefined;
@@ -109,18 +114,18 @@ function withDependencies(project: Project, names: readonly string[]): ReadonlyS
 function skipGuess(project: Project, { store, stores, others }: Choice, needed: readonly string[]): Guesses {
   const { nodes, protocol } = store;
   const unsafe = unsafeSettings(project).map(({ pointer }) => basename(pointer));
-  const reachesHost = ({ name, service }: View) =>
+  const reachesHost = ({ name, service }: CachedServiceView) =>
     unsafe.includes(name) || service.volumes?.some(({ source }) => source?.endsWith('.sock'));
   const isSingle = containersOfAll(project, nodes).length <= 1;
-  const isOfStore = (view: View): boolean =>
+  const isOfStore = (view: CachedServiceView): boolean =>
     nodes.some(({ image }) => image === view.image && view.service.build === undefined) ||
     (protocol !== undefined && (isNamedAfter(view, protocol) || protocol.recognition.isVoter?.(view) === true));
-  const isOtherStore = (view: View): boolean =>
+  const isOtherStore = (view: CachedServiceView): boolean =>
     stores.some((each) => each.nodes.includes(view)) && protocol?.recognition.isVoter?.(view) !== true;
-  const isWaitedFor = ({ name }: View) => others.some(({ service }) => name in (service.depends_on ?? {}));
-  const isPlainApplication = (view: View): boolean =>
+  const isWaitedFor = ({ name }: CachedServiceView) => others.some(({ service }) => name in (service.depends_on ?? {}));
+  const isPlainApplication = (view: CachedServiceView): boolean =>
     isApplication(view) && !isOfStore(view) && Boolean(view.service.ports?.length) && !isWaitedFor(view);
-  const isNeedless = (view: View): boolean =>
+  const isNeedless = (view: CachedServiceView): boolean =>
     isOtherStore(view) ||
     view.isLabelled(/backup|dump|restore/) ||
     (isSingle ? !isOfStore(view) : isPlainApplication(view));
@@ -161,12 +166,12 @@ function remarkOn({ protocol, nodes }: SeenStore): string {
   return `Another store is ${names} (${nodes[0]?.image}). To test it, write a second block with ${how} and nodes: [${names}].`;
 }
 
-const containersOfAll = (project: Project, services: readonly View[]): readonly string[] =>
+const containersOfAll = (project: Project, services: readonly CachedServiceView[]): readonly string[] =>
   services.flatMap(({ name }) => containersOf(project, name));
 
 /** In the file of an application, a proxy mostly stands before that, and not before its one database. */
 function entryFor(protocol: Protocol, { store: { nodes }, others }: Choice): string | undefined {
-  const leadsToNode = (proxy: View): boolean =>
+  const leadsToNode = (proxy: CachedServiceView): boolean =>
     nodes.some(
       (node) =>
         node.name in (proxy.service.depends_on ?? {}) ||
@@ -191,7 +196,8 @@ function guessesFor(project: Project, protocol: Protocol, choice: Choice, writte
   const proxy = entryFor(protocol, choice);
   const lacksPassword = nodes.every((node) => loginFor({ client }, node).password === undefined);
   const { replicates } = recognition;
-  const attaches = (each: View) => replicates === undefined || each.says(replicates) || followsBySettings(each);
+  const attaches = (each: CachedServiceView) =>
+    replicates === undefined || each.says(replicates) || followsBySettings(each);
   const lacksReplication = containers.length > 1 && !hasElections && ![...nodes, ...others].some(attaches);
   const guesses: Guesses = {
     client: [client, 'by the images and commands'],
@@ -221,7 +227,7 @@ function guessesFor(project: Project, protocol: Protocol, choice: Choice, writte
   };
 }
 
-function withoutClient(nodes: readonly View[]): ReturnType<typeof guessesFor> {
+function withoutClient(nodes: readonly CachedServiceView[]): ReturnType<typeof guessesFor> {
   const guesses: Guesses = {
     client: ['commands', 'two commands of your own write and read'],
     nodes: [nodes.map(({ name }) => name), 'the services that hold the data'],
@@ -232,7 +238,7 @@ function withoutClient(nodes: readonly View[]): ReturnType<typeof guessesFor> {
   return { guesses, remarks: [] };
 }
 
-function doubtAbout(nodes: readonly View[]): string {
+function doubtAbout(nodes: readonly CachedServiceView[]): string {
   const names = nodes.map(({ name }) => name).join(', ');
   const image = nodes[0]?.image ? ` (${nodes[0].image})` : '';
   return nodes.length > 1
@@ -241,7 +247,7 @@ function doubtAbout(nodes: readonly View[]): string {
 }
 
 /** The services that the keys of a block name. */
-function servicesIn(guesses: Guesses, all: readonly View[]): readonly string[] {
+function servicesIn(guesses: Guesses, all: readonly CachedServiceView[]): readonly string[] {
   const words = JSON.stringify(['entry', 'sentinels', 'sides', 'setup'].map((key) => guesses[key]?.[0])).split(
     /[^\w.-]+/,
   );
@@ -254,7 +260,7 @@ function servicesIn(guesses: Guesses, all: readonly View[]): readonly string[] {
  * Proposes the store on which the application depends most, and names the others.
  * @param allProfiles the same project with the services of all profiles, among which the backup service may be.
  */
-export function proposalFor(project: Project, allProfiles = project, written?: AsWritten): Proposal {
+export function proposalFor(project: Project, allProfiles = project, written?: AsWritten): BlockProposal {
   const all = Object.keys(project.services).map((name) => viewOf(project, name));
   const stores = storesIn(project, all);
   const [store = { nodes: [] }, ...further] = stores;

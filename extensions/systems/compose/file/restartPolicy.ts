@@ -1,7 +1,7 @@
 /** Tells when Docker starts a service again, by its `restart` or its `deploy.restart_policy`. */
 
 import type { Restarts } from '../../stores/driver/restarts.ts';
-import type { Cluster } from './cluster.ts';
+import type { DeclaredCluster } from './cluster.ts';
 import type { Service } from './project.ts';
 
 /** Compose prefers `deploy.restart_policy`. `unless-stopped` differs from `always` only after an operator's stop. */
@@ -24,7 +24,7 @@ export function isRestarted(service: Service, exitCode: number, restarts = 0): b
 }
 
 /** The nodes that Docker starts again. Its manual says that `on-failure` does not outlast a restart of the engine. */
-export function restartsOf({ nodes, project }: Cluster): Restarts {
+export function restartsOf({ nodes, project }: DeclaredCluster): Restarts {
   const policyOfNode = (node: string) => policyOf(project.services[node] ?? {});
   const always = nodes.filter((node) => policyOfNode(node) === 'always');
   return {

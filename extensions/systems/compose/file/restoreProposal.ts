@@ -6,13 +6,13 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { loginFor } from './conventions.ts';
 import { databaseOf } from './destinations.ts';
 import type { Mount, Project } from './project.ts';
-import type { View } from './view.ts';
+import type { CachedServiceView } from './view.ts';
 
 /** A backup service beside the node that it saves. */
 export interface BackupSite {
   readonly project: Project;
-  readonly job: View;
-  readonly node: View;
+  readonly job: CachedServiceView;
+  readonly node: CachedServiceView;
   readonly protocol: Protocol | undefined;
   /** The text of the script that makes a backup. */
   readonly script: string;
@@ -104,14 +104,14 @@ function folderOf(site: BackupSite): string | undefined {
 }
 
 /** How a shell of the backup service gets the password. It is never written into the block. */
-function passwordIn(job: View, password: string | undefined): string | undefined {
+function passwordIn(job: CachedServiceView, password: string | undefined): string | undefined {
   const names = Object.keys(job.variables).filter((name) => /PASS|PWD/.test(name));
   const plain = names.find((name) => job.variables[name] === password);
   const ofFile = names.find((name) => name.endsWith('_FILE') && job.setting([name.slice(0, -5)])?.value === password);
   return plain ? `"$${plain}"` : ofFile && `"$(cat "$${ofFile}")"`;
 }
 
-function urlIn({ variables }: View, scheme: RegExp): string | undefined {
+function urlIn({ variables }: CachedServiceView, scheme: RegExp): string | undefined {
   const name = Object.keys(variables).find((each) => scheme.test(variables[each] ?? ''));
   return name && `"$${name}"`;
 }

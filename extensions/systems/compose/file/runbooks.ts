@@ -8,15 +8,15 @@ import { clip } from '../../../../reports/text.ts';
 import type { Procedure, ProcedureStep } from '../../stores/driver/procedures.ts';
 import { applied, differenceOf, movedServices, unionOf } from './applied.ts';
 import type { Command } from './block.ts';
-import type { Cluster } from './cluster.ts';
+import type { DeclaredCluster } from './cluster.ts';
 import { pointerTo, procedureFlaws, type WrittenStep } from './procedures.ts';
 import { errorOf, placeOf } from './read.ts';
 import { withoutPasswords } from './secrets.ts';
 
 /** Containers that are replaced at one time. */
-export interface Change {
+export interface RolloutStep {
   /** The cluster whose settings the new containers get. */
-  readonly to: Cluster;
+  readonly to: DeclaredCluster;
   readonly stopped: readonly string[];
   readonly started: readonly string[];
   /** The folders that are copied from the stopped containers into the new ones, before those start. */
@@ -26,19 +26,25 @@ export interface Change {
 /** A step with what it does. */
 export interface RunbookStep {
   readonly step: ProcedureStep;
-  readonly action: Command | Change;
+  readonly action: Command | RolloutStep;
 }
 
 /** The procedures of a compose file. */
 export interface Runbooks {
   readonly procedures: ReadonlyMap<string, Procedure<RunbookStep>>;
   /** The cluster after each applied file. */
-  readonly stages: readonly Cluster[];
+  readonly stages: readonly DeclaredCluster[];
   /** The cluster with all services that it ever has. */
-  readonly whole: Cluster;
+  readonly whole: DeclaredCluster;
 }
 
-function expectAmong(first: Cluster, pointer: string, name: string, known: readonly string[], what: string): void {
+function expectAmong(
+  first: DeclaredCluster,
+  pointer: string,
+  name: string,
+  known: readonly string[],
+  what: string,
+): void {
   if (known.includes(name)) return;
   const found = `${name} is no ${what}${didYouMean(name, known)}`;
   throw errorOf(first.files, [{ pointer, found, expected: `one of ${known.join(', ')}` }]);
@@ -54,8 +60,8 @@ function commandStep({ service = '', run, until }: WrittenStep): RunbookStep {
 
 /** In turn, new services come first and old ones go last, so that the cluster never has fewer nodes than it must. */
 export function changeSteps(
-  before: Cluster,
-  to: Cluster,
+  before: DeclaredCluster,
+  to: DeclaredCluster,
   { apply = '', together }: WrittenStep,
 ): readonly RunbookStep[] {
   const { added, changed, removed } = differenceOf(before, to);
@@ -77,13 +83,18 @@ export function changeSteps(
 }
 
 /** A node takes part if a step runs in it or names it. A single one hardly works alone, so that all take part then. */
-function partiesOf({ nodes }: Cluster, steps: readonly WrittenStep[]): Pick<Procedure, 'nodes'> {
+function partiesOf({ nodes }: DeclaredCluster, steps: readonly WrittenStep[]): Pick<Procedure, 'nodes'> {
   const words = steps.flatMap(({ service = '', run = [], until = [] }) => [service, run, until].flat());
   const named = nodes.filter((node) => words.some((each) => each.split(/[^\w.-]+/).includes(node)));
   return named.length > 1 ? { nodes: named } : {};
 }
 
-async function runbookOf(first: Cluster, name: string, written: Procedure<WrittenStep>, stages: Cluster[]) {
+async function runbookOf(
+  first: DeclaredCluster,
+  name: string,
+  written: Procedure<WrittenStep>,
+  stages: DeclaredCluster[],
+) {
   const refuse = (flaw: Flaw): Error => errorOf(first.files, [flaw]);
   let now = first;
   async function stepsOf(given: WrittenStep, pointer: string, services: readonly string[]) {
@@ -124,11 +135,11 @@ async function runbookOf(first: Cluster, name: string, written: Procedure<Writte
  * Reads the procedures, and every file that they apply.
  * @throws DataError with the line of what is wrong or unsafe.
  */
-export async function runbooksOf(first: Cluster): Promise<Runbooks> {
+export async function runbooksOf(first: DeclaredCluster): Promise<Runbooks> {
   const { procedures: written = {} } = first.block;
   const flaws = procedureFlaws(written);
   if (flaws.length > 0) throw errorOf(first.files, flaws);
-  const [procedures, stages] = [new Map<string, Procedure<RunbookStep>>(), [] as Cluster[]];
+  const [procedures, stages] = [new Map<string, Procedure<RunbookStep>>(), [] as DeclaredCluster[]];
   for (const [name, each] of Object.entries(written)) procedures.set(name, await runbookOf(first, name, each, stages));
   const whole = stages.length === 0 ? first : unionOf(first, stages);
   for (const stage of stages) {

@@ -4,7 +4,7 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { protocols } from '../../clients/protocols.ts';
 import { namesHost } from './destinations.ts';
 import { PROXY } from './proxy.ts';
-import { imageName, type View } from './view.ts';
+import { type CachedServiceView, imageName } from './view.ts';
 
 /** Matches the labels of services that only act on a store. */
 export const HELPER =
@@ -19,14 +19,14 @@ const NAMESAKE = /postgrest|postgres-meta|postgres-operator|mongoku|mysql-?workb
 const SHELL = /^(ba|a|da)?sh$/;
 
 /** Whether the settings of a service make it copy another. Undefined if they do not say. */
-export function followsBySettings(service: View): boolean | undefined {
+export function followsBySettings(service: CachedServiceView): boolean | undefined {
   const modes = Object.entries(service.variables).filter(([name]) => name.endsWith('REPLICATION_MODE'));
   if (modes.length > 0) return modes.some(([, mode]) => FOLLOWER.test(mode ?? ''));
   return service.mentions(/^(--replicaof|--slaveof|pg_basebackup|\w+_MASTER_HOST)$/) || undefined;
 }
 
 /** Whether a service's own command starts the server. Undefined if it has none, or runs a script that cannot be read. */
-function startsServer(view: View, starts: RegExp | undefined): boolean | undefined {
+function startsServer(view: CachedServiceView, starts: RegExp | undefined): boolean | undefined {
   const [program = ''] = view.labels;
   if (starts === undefined || program === '' || /^-|\.conf$/.test(program)) return undefined;
   const { scripts, words } = view;
@@ -36,7 +36,7 @@ function startsServer(view: View, starts: RegExp | undefined): boolean | undefin
 }
 
 /** Whether the settings of one service name another as a host. */
-export function names(one: View, other: View): boolean {
+export function names(one: CachedServiceView, other: CachedServiceView): boolean {
   const hosts = Object.entries(one.variables).flatMap(([name, value]) =>
     /PASS|USER|(_DB|DATABASE|_NAME)$/.test(name) ? [] : (value ?? []),
   );
@@ -44,13 +44,13 @@ export function names(one: View, other: View): boolean {
 }
 
 /** Whether one service waits for another, or names it. */
-export const uses = (one: View, other: View): boolean =>
+export const uses = (one: CachedServiceView, other: CachedServiceView): boolean =>
   other.name in (one.service.depends_on ?? {}) ||
   one.service.links?.some((link) => link.split(':')[0] === other.name) ||
   names(one, other);
 
 /** The writable mounts of a service at the folders where only this protocol's servers keep data. */
-function dataMounts({ service }: View, { recognition }: Protocol) {
+function dataMounts({ service }: CachedServiceView, { recognition }: Protocol) {
   return (service.volumes ?? []).filter(
     ({ target, read_only }) => !read_only && recognition.dataFolders?.test(target.replace(/\/$/, '')),
   );
@@ -60,18 +60,18 @@ function dataMounts({ service }: View, { recognition }: Protocol) {
  * Whether a service has the name of a protocol's servers, as those and their tools do. An application whose image only
  * ends with that name, such as `monitor-mysql`, has no data folder, and uses a server of another image.
  */
-export function isNamedAfter(view: View, protocol: Protocol): boolean {
+export function isNamedAfter(view: CachedServiceView, protocol: Protocol): boolean {
   const { servers, starts } = protocol.recognition;
   if (!view.isLabelled(servers)) return false;
   const isSuffix = imageName(view.image).search(servers) > 0;
   const keepsData = dataMounts(view, protocol).length > 0 || followsBySettings(view) || startsServer(view, starts);
-  const isServerOfIt = (other: View) =>
+  const isServerOfIt = (other: CachedServiceView) =>
     other.image !== view.image && imageName(other.image).search(servers) === 0 && uses(view, other);
   return !isSuffix || keepsData === true || !view.others.some(isServerOfIt);
 }
 
 /** An image of any name is that of a server if it mounts such a folder, unless that is the folder of a known server. */
-function protocolByFolder(view: View): Protocol | undefined {
+function protocolByFolder(view: CachedServiceView): Protocol | undefined {
   return protocols.find((protocol) => {
     const known = view.others.filter((other) => protocol.recognition.servers.test(imageName(other.image)));
     const taken = known.flatMap((other) => dataMounts(other, protocol)).flatMap(({ source }) => source ?? []);
@@ -80,7 +80,7 @@ function protocolByFolder(view: View): Protocol | undefined {
 }
 
 /** The client of a service that runs a server of a known store. */
-export function protocolOf(view: View): Protocol | undefined {
+export function protocolOf(view: CachedServiceView): Protocol | undefined {
   if (view.isLabelled(NAMESAKE)) return undefined;
   if (view.service.network_mode?.startsWith('service:') || view.isLabelled(PROXY)) return undefined;
   const labels = view.service.build === undefined ? view.labels.slice(0, -1) : view.labels;
@@ -100,7 +100,7 @@ export function protocolOf(view: View): Protocol | undefined {
 }
 
 /** The one node that does not look like a replica, if there is just one. */
-export function primaryAmong(nodes: readonly View[]): View | undefined {
+export function primaryAmong(nodes: readonly CachedServiceView[]): CachedServiceView | undefined {
   const leaders = nodes.filter((node) => !(followsBySettings(node) ?? FOLLOWER.test(node.name)));
   return leaders.length === 1 ? leaders[0] : undefined;
 }

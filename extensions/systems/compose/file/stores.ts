@@ -11,13 +11,13 @@ import { namesHost } from './destinations.ts';
 import type { Project } from './project.ts';
 import { PROXY } from './proxy.ts';
 import { DASHBOARD, followsBySettings, HELPER, isNamedAfter, names, protocolOf, uses } from './servers.ts';
-import { imageName, type View } from './view.ts';
+import { type CachedServiceView, imageName } from './view.ts';
 
 /** A store, as far as a compose file shows it. */
 export interface SeenStore {
   /** Absent if the kit has no client for it. */
   readonly protocol?: Protocol;
-  readonly nodes: readonly View[];
+  readonly nodes: readonly CachedServiceView[];
 }
 
 /** The images of databases for which the kit has no client. */
@@ -34,7 +34,7 @@ const CLUSTER_SETTING =
 const SIDELINE = /keycloak|auth|test|analytics|cache|session|queue|log|metric|temporal|sonar|vector/;
 
 /** Whether a service is neither a store nor a tool around one. */
-export function isApplication(view: View): boolean {
+export function isApplication(view: CachedServiceView): boolean {
   const isOfStore = protocols.some((protocol) => isNamedAfter(view, protocol) || protocol.recognition.isVoter?.(view));
   const isOther = [OTHER_DATABASE, OTHER_STORE].some((pattern) => pattern.test(imageName(view.image)));
   return (
@@ -43,7 +43,7 @@ export function isApplication(view: View): boolean {
 }
 
 /** A name without its role and its number, such as `db` for `db-replica-2`. */
-const stemOf = ({ name }: View): string =>
+const stemOf = ({ name }: CachedServiceView): string =>
   name
     .toLowerCase()
     .replace(ROLE, '')
@@ -51,9 +51,12 @@ const stemOf = ({ name }: View): string =>
     .replace(/^[-_]+|[-_]+$/g, '');
 
 /** Splits services into the groups that a relation connects. */
-function connected(all: readonly View[], isRelated: (one: View, other: View) => boolean): readonly (readonly View[])[] {
+function connected(
+  all: readonly CachedServiceView[],
+  isRelated: (one: CachedServiceView, other: CachedServiceView) => boolean,
+): readonly (readonly CachedServiceView[])[] {
   const left = new Set(all);
-  const groups: (readonly View[])[] = [];
+  const groups: (readonly CachedServiceView[])[] = [];
   for (const first of left) {
     const group = new Set([first]);
     // The loop also visits what it adds.
@@ -65,23 +68,23 @@ function connected(all: readonly View[], isRelated: (one: View, other: View) => 
   return groups;
 }
 
-function knownStores(protocol: Protocol, all: readonly View[]): readonly SeenStore[] {
+function knownStores(protocol: Protocol, all: readonly CachedServiceView[]): readonly SeenStore[] {
   const { recognition, isSharded } = protocol;
   const { replicates } = recognition;
   const servers = all.filter((view) => protocolOf(view) === protocol);
-  const attaches = (view: View): boolean => replicates !== undefined && view.says(replicates);
-  const isMember = (view: View): boolean =>
+  const attaches = (view: CachedServiceView): boolean => replicates !== undefined && view.says(replicates);
+  const isMember = (view: CachedServiceView): boolean =>
     followsBySettings(view) !== undefined ||
     view.mentions(CLUSTER_SETTING) ||
     view.says(/\bwsrep|\breplSetName|\bpatroni\b|^\s*server[-_]id/m) ||
     attaches(view) ||
     view.name.search(ROLE) >= 0;
-  const databaseOf = (view: View) => view.setting(recognition.databaseFrom ?? [])?.value;
+  const databaseOf = (view: CachedServiceView) => view.setting(recognition.databaseFrom ?? [])?.value;
   const helpers = all.filter(
     (view) => !servers.includes(view) && (attaches(view) || recognition.isVoter?.(view) || view.isLabelled(PROXY)),
   );
   const isAloneInFile = !all.some(isApplication);
-  const isRelated = (one: View, other: View): boolean => {
+  const isRelated = (one: CachedServiceView, other: CachedServiceView): boolean => {
     const differ = databaseOf(one) && databaseOf(other) && databaseOf(one) !== databaseOf(other);
     if (isMember(one) && (isMember(other) || uses(one, other))) return true;
     if (differ) return false;
@@ -93,12 +96,12 @@ function knownStores(protocol: Protocol, all: readonly View[]): readonly SeenSto
   return connected(servers, isRelated).map((nodes) => ({ protocol, nodes }));
 }
 
-const writableSources = ({ service }: View): readonly string[] =>
+const writableSources = ({ service }: CachedServiceView): readonly string[] =>
   (service.volumes ?? []).flatMap(({ source = '', read_only }) => (read_only ? [] : source));
 
 /** The services of one image that are alike by their names or name each other, and do not all work on the same files. */
-function peerGroups(all: readonly View[]): readonly (readonly View[])[] {
-  const shareAll = (one: View, other: View): boolean =>
+function peerGroups(all: readonly CachedServiceView[]): readonly (readonly CachedServiceView[])[] {
+  const shareAll = (one: CachedServiceView, other: CachedServiceView): boolean =>
     writableSources(one).length > 0 &&
     writableSources(one).every((source) => source && writableSources(other).includes(source));
   return connected(
@@ -111,7 +114,11 @@ function peerGroups(all: readonly View[]): readonly (readonly View[])[] {
 }
 
 /** How likely a store holds the data that matters, as figures of which the first counts most. */
-function rankOf(project: Project, all: readonly View[], { protocol, nodes }: SeenStore): readonly number[] {
+function rankOf(
+  project: Project,
+  all: readonly CachedServiceView[],
+  { protocol, nodes }: SeenStore,
+): readonly number[] {
   const users = all.filter(
     (view) => !nodes.includes(view) && isApplication(view) && nodes.some((node) => uses(view, node)),
   );
@@ -139,15 +146,16 @@ function rankOf(project: Project, all: readonly View[], { protocol, nodes }: See
 }
 
 /** The stores among these services, the most important first. Without any, a service with a volume stands for one. */
-export function storesIn(project: Project, all: readonly View[]): readonly SeenStore[] {
+export function storesIn(project: Project, all: readonly CachedServiceView[]): readonly SeenStore[] {
   const known = protocols.flatMap((protocol) => knownStores(protocol, all));
-  const isKnown = (view: View) => protocols.some((protocol) => isNamedAfter(view, protocol)) || protocolOf(view);
+  const isKnown = (view: CachedServiceView) =>
+    protocols.some((protocol) => isNamedAfter(view, protocol)) || protocolOf(view);
   const unknown = all.filter((view) => !isKnown(view) && ![HELPER, DASHBOARD].some((each) => view.isLabelled(each)));
   // Copies of an application use a database, whereas the members of a store at most keep their settings in one.
-  const usesDatabase = (view: View): boolean =>
+  const usesDatabase = (view: CachedServiceView): boolean =>
     known.some(({ protocol, nodes }) => protocol?.recognition.databaseFrom && nodes.some((node) => uses(view, node)));
   const groups = peerGroups(unknown.filter((view) => !view.isLabelled(PROXY)));
-  const isStore = (nodes: readonly View[]): boolean => {
+  const isStore = (nodes: readonly CachedServiceView[]): boolean => {
     if (nodes.some(({ image }) => [OTHER_DATABASE, OTHER_STORE].some((each) => each.test(imageName(image)))))
       return true;
     const isCluster = nodes.flatMap(({ name }) => containersOf(project, name)).length > 1;

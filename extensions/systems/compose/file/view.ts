@@ -5,13 +5,13 @@ import type { Found, ServiceView, Sources } from '../../clients/recognition.ts';
 import { buildTexts, DOCKERFILE, mountedText, mountedTexts } from './mounted.ts';
 import { commandsIn, optionOf, type Project, type Service, wordsOf } from './project.ts';
 
-const views = new WeakMap<Service, Map<string, View>>();
+const views = new WeakMap<Service, Map<string, CachedServiceView>>();
 
 /** The name of an image without its registry and its tag. */
 export const imageName = (image: string): string => basename(image.replace(/@.*/, '')).replace(/:.*/, '');
 
 /** A service, whose files are read only once and only when they are needed. */
-export class View implements ServiceView {
+export class CachedServiceView implements ServiceView {
   #built: ReadonlyMap<string, string> | undefined;
   #texts: readonly string[] | undefined;
 
@@ -22,7 +22,7 @@ export class View implements ServiceView {
   ) {}
 
   /** The other services of its file. */
-  get others(): readonly View[] {
+  get others(): readonly CachedServiceView[] {
     return Object.keys(this.project.services).flatMap((name) => (name === this.name ? [] : viewOf(this.project, name)));
   }
 
@@ -160,10 +160,10 @@ export class View implements ServiceView {
 }
 
 /** The view of a service; an empty one if the project has none of that name. */
-export function viewOf(project: Project, name: string): View {
+export function viewOf(project: Project, name: string): CachedServiceView {
   const service = project.services[name] ?? {};
-  const known = views.get(service) ?? new Map<string, View>();
-  const view = known.get(name) ?? new View(project, name, service);
+  const known = views.get(service) ?? new Map<string, CachedServiceView>();
+  const view = known.get(name) ?? new CachedServiceView(project, name, service);
   views.set(service, known.set(name, view));
   return view;
 }

@@ -14,9 +14,9 @@ import type { ComposeFiles } from './read.ts';
 type Command = string | readonly string[];
 
 /** The keys of a service that say what it runs. */
-export type Launch = { readonly entrypoint?: Command | undefined; readonly command?: Command | undefined };
+export type WrittenLaunch = { readonly entrypoint?: Command | undefined; readonly command?: Command | undefined };
 
-type Printed = Partial<Record<keyof Launch, Command | null>>;
+type Printed = Partial<Record<keyof WrittenLaunch, Command | null>>;
 
 const command = optional(orNull(either(words, texts)));
 const checkServices = checkOf<{ readonly services: Readonly<Record<string, Printed>> }>(
@@ -28,7 +28,7 @@ const checkServices = checkOf<{ readonly services: Readonly<Record<string, Print
 export async function writtenLaunches({
   paths,
   project,
-}: ComposeFiles): Promise<(container: string) => Launch | undefined> {
+}: ComposeFiles): Promise<(container: string) => WrittenLaunch | undefined> {
   const args = [
     ...paths.flatMap((path) => ['--file', resolve(path)]),
     // A backup service is often under a profile.

@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { tempFolder } from '../../../../adapters/testing/cleanup.ts';
-import { type Cluster, clusterIn } from '../file/cluster.ts';
+import { clusterIn, type DeclaredCluster } from '../file/cluster.ts';
 import { mapValues, type Project, type Service } from '../file/project.ts';
 
 /** A project of these services, each on the default network unless it says otherwise. */
@@ -21,7 +21,7 @@ export function clusterOf(
   services: Readonly<Record<string, Service>>,
   block: object = {},
   more: Partial<Project> = {},
-): Cluster {
+): DeclaredCluster {
   const declared = { 'x-tabletproof': { client: 'mysql', nodes: ['a', 'b'], ...block }, ...more };
   const project = projectOf({ a: {}, b: {}, ...services }, declared);
   const folder = tempFolder();

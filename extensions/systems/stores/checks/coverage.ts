@@ -9,7 +9,7 @@ import type { Store } from '../driver/store.ts';
 import type { StoreCheck } from '../goals/shorthands.ts';
 import { answeredBeside, FORMER_LEADER, situations } from '../goals/situations.ts';
 import { Data } from '../state/data.ts';
-import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { nameOf, type Readout, someOf, type Write } from '../state/dataset.ts';
 import { Membership } from '../state/membership.ts';
 import { Outages } from '../state/outages.ts';
 import { canReachQuorum, possibleHolders } from '../state/quorum.ts';
@@ -96,7 +96,7 @@ class Coverage {
     if (missed.size === 2) context.saw(situations.deletedInOutage, fault, ...missed.values());
   }
 
-  #read(copy: Copy, added: readonly Write[]): void {
+  #read(copy: Readout, added: readonly Write[]): void {
     const [{ driver, context }, outages] = [this, this.#outages];
     if (copy.dataset !== this.#data.ids) return;
     const alone = copy.node !== undefined && added.find(({ called }) => !canReachQuorum(driver, outages, called));

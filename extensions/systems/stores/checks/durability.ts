@@ -9,7 +9,7 @@ import type { Waited } from '../../history/events.ts';
 import { seconds } from '../../history/run.ts';
 import { lostIn } from '../state/copies.ts';
 import { Data, type Gap } from '../state/data.ts';
-import { type Copy, type Dataset, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { type Dataset, nameOf, type Readout, someOf, type Write } from '../state/dataset.ts';
 import type { Fetch } from '../state/fetches.ts';
 import { hasCopiedEmptyDisk, isWithinBudget, type Loss, Losses } from '../state/losses.ts';
 import { Outages } from '../state/outages.ts';
@@ -43,7 +43,7 @@ function gapAs(kind: string, { writes, line, step }: Gap, outcome: string): Viol
 }
 
 /** A read that stops at a round number of items may be the first page of several. */
-function pagingHint({ held }: Copy): string {
+function pagingHint({ held }: Readout): string {
   const isRound = held.size >= 100 && (held.size % 100 === 0 || Number.isInteger(Math.log2(held.size)));
   return isRound ? `; the read has exactly ${held.size} items, so check that the client reads all pages` : '';
 }

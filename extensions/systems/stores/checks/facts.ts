@@ -10,7 +10,7 @@ import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent, Waited } from '../../history/events.ts';
 import { faults } from '../faults/index.ts';
 import { Data } from '../state/data.ts';
-import type { Copy } from '../state/dataset.ts';
+import type { Readout } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
 import { workloads } from '../workloads/index.ts';
 import { asProof } from './proofs.ts';
@@ -142,11 +142,11 @@ class Facts {
 
   #rested({ since, isLate }: Waited): void {
     const { sets, fetches } = this.#data;
-    const isComplete = (copy: Copy): boolean => copy.called > since && copy.lacks(since).length === 0;
+    const isComplete = (copy: Readout): boolean => copy.called > since && copy.lacks(since).length === 0;
     const own = sets.map((set) => set.copy());
     if (!own.every(isComplete) || fetches.failing(since).length > 0 || (isLate && fetches.unanswered(since).length > 0))
       return;
-    const owed = (copy: Copy) =>
+    const owed = (copy: Readout) =>
       copy.dataset.due.filter((each) => each.answer === 'ok' && each.due <= since && !each.excuse);
     const gone = sumOf(own.map((copy) => owed(copy).filter((each) => copy.hasLetGo(each)).length));
     const writes = sumOf(own.map((copy) => owed(copy).length)) - gone;

@@ -6,14 +6,14 @@
 import type { Checker } from '../../history/checker.ts';
 import type { StoreCheck } from '../goals/shorthands.ts';
 import { hadEffect, wasInterrupted } from '../procedures/scenarios.ts';
-import { type Milestone, Progress } from '../state/progress.ts';
+import { type Milestone, ProcedureProgress } from '../state/progress.ts';
 
 const property = 'OP-1';
 
 const failures: readonly Milestone['is'][] = ['recovery fails', 'move stays open', 'no service'];
 
 const checker: Checker = (context) => {
-  const progress = context.view(Progress);
+  const progress = context.view(ProcedureProgress);
   let effect = 0;
   return (_, line) => {
     if (progress.reached === undefined) return;

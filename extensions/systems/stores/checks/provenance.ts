@@ -6,7 +6,7 @@
 import type { Checker, Violation } from '../../history/checker.ts';
 import { DriverError } from '../../history/run.ts';
 import { Data } from '../state/data.ts';
-import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { nameOf, type Readout, someOf, type Write } from '../state/dataset.ts';
 import type { Fetch } from '../state/fetches.ts';
 
 const property = 'WQ-6';
@@ -16,7 +16,7 @@ function refused(writes: readonly Write[], line: number): Violation {
   return { property, kind: 'failed write read', message, lines: [writes[0]?.called ?? line, line] };
 }
 
-function invented({ node, invented, answered }: Copy): Violation {
+function invented({ node, invented, answered }: Readout): Violation {
   const message = `${node ?? 'a read'} returned ${someOf([...invented])}, which nobody has written`;
   return { property, kind: 'invented data', message, lines: [answered] };
 }
@@ -31,7 +31,7 @@ export const provenance: Checker = (context) => {
   const data = context.view(Data);
   /** The writes that were read before they had their answer, with the line of that read. */
   const readEarly = new WeakMap<Write, number>();
-  const checkRead = (copy: Copy, added: readonly Write[], line: number): void => {
+  const checkRead = (copy: Readout, added: readonly Write[], line: number): void => {
     context.checked(property);
     if (copy.invented.size > 0) context.fail(invented(copy));
     const failed = added.filter(({ answer }) => answer === 'failed');
@@ -61,7 +61,7 @@ function expectStored({ state, write }: Fetch): void {
 }
 
 /** @throws DriverError for old data or mangled ids in a new system, which would later pass for its failures. */
-function expectOwn({ invented, dataset, node }: Copy): void {
+function expectOwn({ invented, dataset, node }: Readout): void {
   if (invented.size === 0) return;
   const problem = `returned ${someOf([...invented])}, which the kit has not written to this system`;
   throw new DriverError(dataset.workload.readMethod(node), problem);

@@ -13,13 +13,13 @@ import { extra, stepsOf } from '../goals/goals.ts';
 import { heal, hold, rolesOf, type StoreCheck, type StoreGoal, scenario, stop, write } from '../goals/shorthands.ts';
 import { situations } from '../goals/situations.ts';
 import { Data } from '../state/data.ts';
-import { type Copy, nameOf, someOf, type Write } from '../state/dataset.ts';
+import { nameOf, type Readout, someOf, type Write } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
 import { toleratedOutages } from '../state/quorum.ts';
 import { type MissingUpdate, Updates } from '../state/updates.ts';
 import { sharedRowsOf, transactions } from '../workloads/transactions.ts';
 
-function torn({ node, answered }: Copy, parts: readonly (readonly [string, number])[]): Violation {
+function torn({ node, answered }: Readout, parts: readonly (readonly [string, number])[]): Violation {
   const names = someOf(parts.map(([item]) => item));
   const message = `${node ?? 'the application'} has a part of ${amount(parts.length, 'transaction')} on three rows: ${names}`;
   return { property: 'TX-1', kind: 'transaction torn', message, lines: [parts[0]?.[1] ?? answered, answered] };
@@ -51,7 +51,7 @@ const wholeness =
     };
   };
 
-function lossOf(lost: readonly MissingUpdate[], committed: number, copy: Copy, level: string): readonly Violation[] {
+function lossOf(lost: readonly MissingUpdate[], committed: number, copy: Readout, level: string): readonly Violation[] {
   const proof = lost.find(({ overwrittenBy }) => overwrittenBy !== undefined) ?? lost[0];
   if (proof === undefined) return [];
   const { write, overwrittenBy } = proof;

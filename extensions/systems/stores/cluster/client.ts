@@ -8,7 +8,7 @@ import type { Reply } from '../../history/events.ts';
 import type { Run } from '../../history/run.ts';
 import type { Answer, Store } from '../driver/store.ts';
 import { answers, Data } from '../state/data.ts';
-import type { Copy, Dataset } from '../state/dataset.ts';
+import type { Dataset, Readout } from '../state/dataset.ts';
 import type { NextWrite, Wish } from '../workloads/workload.ts';
 import { ValueReader } from './valueReader.ts';
 
@@ -21,14 +21,14 @@ interface Listing {
 const keptAnswer = (value: Answer) => ({ value });
 
 /** The client of one open store. */
-export class Client {
+export class StoreClient {
   readonly data: Data;
   readonly values: ValueReader;
   /** Runs before an acknowledgement is recorded. It gets the line of the call. */
   beforeAcknowledgement: ((called: number) => Promise<void> | undefined) | undefined;
   readonly #writes = new Map<Dataset, (wish?: Wish) => NextWrite>();
   readonly #nodeValues = new Map<string, ValueReader>();
-  readonly #lastRead = new Map<Copy, Listing>();
+  readonly #lastRead = new Map<Readout, Listing>();
 
   constructor(
     private readonly store: Store,
@@ -72,11 +72,11 @@ export class Client {
   }
 
   /** Reads several copies at once, and says whether all have answered. */
-  async readAll(copies: readonly Copy[], ms?: number): Promise<boolean> {
+  async readAll(copies: readonly Readout[], ms?: number): Promise<boolean> {
     return (await Promise.all(copies.map((copy) => this.read(ms, copy)))).every(Boolean);
   }
 
-  #difference(copy: Copy, items: readonly string[]): Pick<Reply, 'added' | 'removed'> {
+  #difference(copy: Readout, items: readonly string[]): Pick<Reply, 'added' | 'removed'> {
     const last = this.#lastRead.get(copy) ?? { items: [], set: new Set<string>() };
     // What the kit has not written is text from the system, and may hold a secret.
     const only = (among: ReadonlySet<string>, other: ReadonlySet<string>): string[] => {

@@ -22,7 +22,7 @@ import { Rounds } from '../state/rounds.ts';
 import { LOAD_AFTER_FAULT } from '../state/stalls.ts';
 import { keys } from '../workloads/keys.ts';
 import { transactions } from '../workloads/transactions.ts';
-import { Client } from './client.ts';
+import { StoreClient } from './client.ts';
 import type { Liveness } from './liveness.ts';
 import { isWornOut, Load } from './load.ts';
 import { Nodes } from './nodes.ts';
@@ -45,7 +45,7 @@ export interface EndedFault {
 /** One open store. `PlacementCluster` extends it for a store that shows where its replicas are. */
 export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driver> = Liveness<Driver>> {
   readonly nodes: Nodes;
-  readonly client: Client;
+  readonly client: StoreClient;
   readonly roles: Roles;
   readonly liveness: Waiting;
   readonly load: Load;
@@ -69,10 +69,10 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     protected readonly driver: Driver,
     protected readonly run: Run,
     private readonly faults: readonly EndedFault[],
-    waits: new (driver: Driver, run: Run, client: Client, roles: Roles) => Waiting,
+    waits: new (driver: Driver, run: Run, client: StoreClient, roles: Roles) => Waiting,
   ) {
     this.nodes = new Nodes(driver, run);
-    this.client = new Client(driver, run);
+    this.client = new StoreClient(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
     this.liveness = new waits(driver, run, this.client, this.roles);
     this.#rounds = run.view(Rounds);

@@ -13,7 +13,7 @@ import { Losses } from '../state/losses.ts';
 import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
 import { Rounds } from '../state/rounds.ts';
 import { SURVIVORS_READ } from '../state/survivors.ts';
-import type { Client } from './client.ts';
+import type { StoreClient } from './client.ts';
 import type { Roles } from './roles.ts';
 import { Waits } from './waits.ts';
 
@@ -25,7 +25,7 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   constructor(
     driver: Driver,
     run: Run,
-    client: Client,
+    client: StoreClient,
     private readonly roles: Roles,
   ) {
     super(driver, run, client);

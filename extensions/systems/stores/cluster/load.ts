@@ -8,7 +8,7 @@ import type { Run } from '../../history/run.ts';
 import type { Answer } from '../driver/store.ts';
 import type { Dataset } from '../state/dataset.ts';
 import type { Wish } from '../workloads/workload.ts';
-import type { Client } from './client.ts';
+import type { StoreClient } from './client.ts';
 
 /** The check at rest reads all data. So a system with more writes serves no further scenario, and with far more it gets few. */
 const WRITES = { perSystem: 30_000, perSystemWithValues: 5000, atFullSpeed: 300_000 };
@@ -28,7 +28,7 @@ interface Shift {
 }
 
 /** Whether a system has so much data that the next scenario is quicker on a new one. */
-export function isWornOut({ data, values }: Client): boolean {
+export function isWornOut({ data, values }: StoreClient): boolean {
   return data.acknowledged > (values.isForEachId ? WRITES.perSystemWithValues : WRITES.perSystem);
 }
 
@@ -46,7 +46,7 @@ export class Load {
 
   /** @param probeAfterMs gives the silence after which further writes are sent, or undefined while none can succeed. */
   constructor(
-    private readonly client: Client,
+    private readonly client: StoreClient,
     private readonly run: Run,
     private readonly probeAfterMs: () => number | undefined,
   ) {}

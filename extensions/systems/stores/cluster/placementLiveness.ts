@@ -5,7 +5,7 @@
 
 import { durations } from '../../../host/durations.ts';
 import type { Sharded } from '../driver/sharded.ts';
-import type { Copy } from '../state/dataset.ts';
+import type { Readout } from '../state/dataset.ts';
 import { asAnswer, Layout } from '../state/layout.ts';
 import { isWholeOnShards } from '../state/level.ts';
 import { Liveness } from './liveness.ts';
@@ -52,7 +52,7 @@ export class PlacementLiveness extends Liveness<Sharded> {
   override async contents(): Promise<boolean> {
     const { driver, run, client, layout, demands } = this;
     const since = run.line;
-    const isRead = (copy: Copy): boolean => copy.called > since;
+    const isRead = (copy: Readout): boolean => copy.called > since;
     const verifyValues = this.verifyingValues();
     let areValuesIntact = false;
     const isWhole = (): boolean =>
@@ -78,7 +78,7 @@ export class PlacementLiveness extends Liveness<Sharded> {
     return isWhole();
   }
 
-  protected override nodeCopies(): readonly Copy[] {
+  protected override nodeCopies(): readonly Readout[] {
     const holders = this.driver.readNode ? this.layout.holders : [];
     return this.client.data.sets.flatMap((set) => holders.map((node) => set.copy(node)));
   }

@@ -9,7 +9,7 @@ import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { Outages } from '../state/outages.ts';
 import { possibleHolders } from '../state/quorum.ts';
-import type { Client } from './client.ts';
+import type { StoreClient } from './client.ts';
 
 /** Asks nodes for writes that they cannot have. Each method throws `DriverError` if one has. */
 export class Probes {
@@ -18,7 +18,7 @@ export class Probes {
   constructor(
     private readonly driver: Store,
     private readonly outages: Outages,
-    private readonly client: Client,
+    private readonly client: StoreClient,
     private readonly patienceMs: () => number,
   ) {}
 

@@ -7,14 +7,14 @@ import { durations } from '../../../host/durations.ts';
 import { DriverError, MethodFailure, type Run, seconds } from '../../history/run.ts';
 import { longestStallMs } from '../driver/budget.ts';
 import type { Store } from '../driver/store.ts';
-import type { Copy } from '../state/dataset.ts';
+import type { Readout } from '../state/dataset.ts';
 import { type Demands, demandsOn } from '../state/demands.ts';
 import { lackNothing, upToDate } from '../state/level.ts';
 import { Outages } from '../state/outages.ts';
 import { mayNeedOperator } from '../state/quorum.ts';
 import { Stalls } from '../state/stalls.ts';
 import { Updates } from '../state/updates.ts';
-import type { Client } from './client.ts';
+import type { StoreClient } from './client.ts';
 
 /** How the kit waits for a store. */
 export class Waits<Driver extends Store> {
@@ -27,7 +27,7 @@ export class Waits<Driver extends Store> {
   constructor(
     protected readonly driver: Driver,
     protected readonly run: Run,
-    protected readonly client: Client,
+    protected readonly client: StoreClient,
   ) {
     this.outages = run.view(Outages);
     this.#stalls = run.view(Stalls);
@@ -39,7 +39,7 @@ export class Waits<Driver extends Store> {
   }
 
   /** The copies of the nodes that can be read. */
-  protected nodeCopies(): readonly Copy[] {
+  protected nodeCopies(): readonly Readout[] {
     const nodes = this.driver.readNode ? this.outages.members : [];
     return this.client.data.sets.flatMap((set) => nodes.map((node) => set.copy(node)));
   }
@@ -87,7 +87,7 @@ export class Waits<Driver extends Store> {
   }
 
   /** A read may take as long as a start, since a library is started for each. */
-  async #expectRead(copy: Copy): Promise<void> {
+  async #expectRead(copy: Readout): Promise<void> {
     const [{ client, run }, firstMs] = [this, performance.now()];
     await this.expect(copy.dataset.workload.readMethod(copy.node), async (ms) => {
       const beganMs = performance.now();
@@ -143,7 +143,7 @@ export class Waits<Driver extends Store> {
     return nodes.filter((node) => !this.outages.exited.has(node));
   }
 
-  protected ownCopies(): readonly Copy[] {
+  protected ownCopies(): readonly Readout[] {
     return this.client.data.sets.map((set) => set.copy());
   }
 

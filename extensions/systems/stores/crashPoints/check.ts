@@ -19,11 +19,11 @@ import {
   isNote,
   isOutage,
   isRequired,
-  type Outcome,
   observed,
   propertyOf,
   type Search,
   type Searched,
+  type StartOutcome,
   type Trial,
 } from './observations.ts';
 import { addToRow } from './rows.ts';
@@ -48,7 +48,7 @@ export function wasSearched(search: Search): string {
     : `a crash state of ${titleOf(search)} was tried`;
 }
 
-const kinds: Record<Exclude<Outcome['is'], 'kept'>, string> = {
+const kinds: Record<Exclude<StartOutcome['is'], 'kept'>, string> = {
   lost: 'acknowledged writes are lost',
   garbled: 'data is garbled',
   behind: 'a node never gets acknowledged writes',
@@ -58,7 +58,7 @@ const kinds: Record<Exclude<Outcome['is'], 'kept'>, string> = {
   unwritable: 'the store takes no write',
 };
 
-function consequenceOf({ is, node, items = [], text }: Outcome): string {
+function consequenceOf({ is, node, items = [], text }: StartOutcome): string {
   const writes = `${amount(items.length, 'acknowledged write')} (${someOf(items)})`;
   const detail = text === undefined ? '' : `: ${text}`;
   if (is === 'lost') return `${writes} ${items.length === 1 ? 'is' : 'are'} gone${detail}`;

@@ -11,7 +11,7 @@ import { longestGraceMs } from './design.ts';
 import { load, outlastBudget } from './load.ts';
 import { compact, RecordingFailed, shutDown } from './moments.ts';
 import type { FailureSearch } from './observations.ts';
-import type { Waited } from './servers.ts';
+import type { WaitResult } from './servers.ts';
 import type { Stage } from './stage.ts';
 
 const { pollMs, startMs, loadDeadlineMs, steadyRestMs, nextWriteMs, silenceMs } = durations.crashPoints;
@@ -79,7 +79,7 @@ export const plots: Readonly<Record<FailureSearch, Plot>> = {
 };
 
 /** How a life has gone without a failure. */
-export interface Pace extends Marks {
+export interface UndisturbedPace extends Marks {
   /** The time up to the end of its first writes. */
   readonly firstMs: number;
   /** The mean time of a write. */
@@ -98,7 +98,7 @@ async function writeUntilFailure({ servers, writer }: Stage, isOver: () => Promi
 }
 
 /** Writes one after the other until so many are acknowledged in this recording, or a call has failed. */
-async function writeUpTo(stage: Stage, writes: number, watched: readonly string[], ms: number): Promise<Waited> {
+async function writeUpTo(stage: Stage, writes: number, watched: readonly string[], ms: number): Promise<WaitResult> {
   const { servers, writer } = stage;
   const restMs = longestGraceMs(servers.driver) > 0 ? steadyRestMs : 0;
   let hasEnded = false;
@@ -136,7 +136,11 @@ async function writeUpTo(stage: Stage, writes: number, watched: readonly string[
  * Sends the writes that may be wrongly acknowledged after a call has failed. It goes on beside those that get no answer,
  * until enough are acknowledged, the store has ended, or it refuses all or stays silent.
  */
-async function writeAfterFailure({ servers, writer }: Stage, watched: readonly string[], pace: Pace): Promise<void> {
+async function writeAfterFailure(
+  { servers, writer }: Stage,
+  watched: readonly string[],
+  pace: UndisturbedPace,
+): Promise<void> {
   const { driver, run } = servers;
   const left = Math.max(0, pace.writes - writer.acknowledged.length) + LEAST_AFTER_A_FAILURE;
   const wanted = writer.acknowledged.length + Math.min(left, WRITES_AFTER_A_FAILURE);
@@ -160,7 +164,7 @@ async function writeAfterFailure({ servers, writer }: Stage, watched: readonly s
  * Lives a plot without a failure.
  * @throws RecordingFailed
  */
-export async function rehearse(stage: Stage, search: FailureSearch): Promise<Pace> {
+export async function rehearse(stage: Stage, search: FailureSearch): Promise<UndisturbedPace> {
   const { servers, writer } = stage;
   const { act, laterWrites } = plots[search];
   const beganMs = Date.now();
@@ -181,7 +185,7 @@ export async function rehearse(stage: Stage, search: FailureSearch): Promise<Pac
 }
 
 /** Lives a plot while a call fails. */
-export async function perform(stage: Stage, search: FailureSearch, pace: Pace): Promise<void> {
+export async function perform(stage: Stage, search: FailureSearch, pace: UndisturbedPace): Promise<void> {
   const { servers } = stage;
   const { driver, run } = servers;
   const { act, laterWrites } = plots[search];

@@ -28,7 +28,7 @@ import { keys } from '../workloads/keys.ts';
 import { mayNeedOperator } from './design.ts';
 import { remembers } from './memory.ts';
 import { RecordingFailed } from './moments.ts';
-import { isNote, isOutage, type Outcome, observed, propertyOf } from './observations.ts';
+import { isNote, isOutage, observed, propertyOf, type StartOutcome } from './observations.ts';
 import { NOTHING_OWED, type Owed, owedKeys } from './owed.ts';
 import { owedBy, type Recorded, type Recorder } from './recorder.ts';
 import { ClientRemembers } from './servers.ts';
@@ -41,12 +41,12 @@ interface Tried {
   readonly choice: StateChoice;
   readonly built: Built;
   readonly owed: Owed;
-  readonly outcome: Outcome;
+  readonly outcome: StartOutcome;
   readonly hasFailedCall: boolean;
 }
 
 /** What the judges of one search have in common. */
-export class Findings {
+export class SearchFindings {
   /** A sentence for each thing that cannot be judged. */
   readonly limits = new Set<string>();
   hasNote = false;
@@ -69,13 +69,13 @@ function sortOf({ built, outcome, hasFailedCall }: Omit<Tried, 'choice' | 'owed'
 }
 
 /** @throws RecordingFailed if a starved machine could explain the outcome, which leaves the run without a verdict. */
-function expectFastMachine({ is }: Outcome): void {
+function expectFastMachine({ is }: StartOutcome): void {
   const overload = is === 'silent' || is === 'unwritable' || is === 'behind' ? overloadOfMachine() : undefined;
   if (overload !== undefined)
     throw new RecordingFailed(`this machine is too slow to tell whether the store serves (${overload})`);
 }
 
-function symptomOf({ is, items = [] }: Outcome): FailedState['symptom'] {
+function symptomOf({ is, items = [] }: StartOutcome): FailedState['symptom'] {
   if (is === 'lost') return items.some((item) => /^w\d+$/.test(item)) ? 'lost' : 'stale';
   if (is === 'garbled' || is === 'invented') return 'garbled';
   return is === 'unwritable' ? is : 'unreadable';
@@ -91,7 +91,7 @@ export class Judge {
     private readonly stage: Stage,
     private readonly options: SearchOptions,
     private readonly recorded: Recorded,
-    private readonly findings: Findings,
+    private readonly findings: SearchFindings,
     private readonly earlierCrash?: { readonly text: string; readonly isPowerLoss: boolean },
   ) {
     const files = [...new Set(recorded.mapped.map(formOfText))];
@@ -107,7 +107,7 @@ export class Judge {
    * @param failedForm that of the call which has failed in the recording.
    * @throws ClientRemembers
    */
-  async judge(choice: StateChoice, failedForm?: string): Promise<{ form: string; outcome: Outcome } | undefined> {
+  async judge(choice: StateChoice, failedForm?: string): Promise<{ form: string; outcome: StartOutcome } | undefined> {
     const { ask, driver } = this.stage.servers;
     // One note is enough, and each would cost the wait for a store that does not serve.
     if (this.findings.hasNote && owedBy(driver, this.recorded, await ask('build', choice)).ids.length === 0)
@@ -250,7 +250,7 @@ export class Judge {
   }
 
   /** @throws ClientRemembers */
-  async #expectServiceAsBefore(silence: Outcome): Promise<void> {
+  async #expectServiceAsBefore(silence: StartOutcome): Promise<void> {
     const { ask, run } = this.stage.servers;
     // Such a client may word its refusal in another way.
     if (remembers(this.stage.servers)) throw new ClientRemembers(run, silence.text);

@@ -8,14 +8,14 @@ import { longestGraceMs } from './design.ts';
 import type { Stage } from './stage.ts';
 
 /** How long a load is. It ends by the count that is reached first, so that a store which syncs much gets fewer writes. */
-export interface Load {
+export interface LoadSize {
   readonly clients: number;
   readonly writes: number;
   readonly syncs: number;
 }
 
 /** Lets clients write until the load is done, or until the store has stopped answering. */
-export async function load({ servers, writer }: Stage, { clients, writes, syncs }: Load): Promise<void> {
+export async function load({ servers, writer }: Stage, { clients, writes, syncs }: LoadSize): Promise<void> {
   const { run } = servers;
   const { pollMs, stallMs, loadDeadlineMs } = durations.crashPoints;
   const wanted = { writes: writer.acknowledged.length + writes, syncs: (await servers.ask('countSyncs')) + syncs };

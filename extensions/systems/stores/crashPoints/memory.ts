@@ -12,7 +12,7 @@ import { type Run, withCauses } from '../../history/run.ts';
 import { ClientRemembers, type Servers } from './servers.ts';
 
 /** How a client refuses a store that was set back. */
-export interface Refusal {
+export interface ClientRefusal {
   /** The form of the error of its reads. */
   readonly form: string;
   /** How long the store has taken to serve when it was not refused. Before that, the same error may only mean that it is not up. */
@@ -20,7 +20,7 @@ export interface Refusal {
 }
 
 /** By the systems whose clients are known to remember. */
-const refusals = new WeakMap<Run, Refusal>();
+const refusals = new WeakMap<Run, ClientRefusal>();
 
 /** The sentence for the certificate. */
 export const RESTARTED_FOR_CLIENT =
@@ -30,7 +30,7 @@ export const RESTARTED_FOR_CLIENT =
 export const remembers = ({ run }: Servers): boolean => refusals.has(run);
 
 /** Gives the error with which the client refuses the running nodes. Undefined if they serve, end or fail otherwise. */
-async function refusalOf(servers: Servers, nodes: readonly string[], { form, startMs }: Refusal, ms: number) {
+async function refusalOf(servers: Servers, nodes: readonly string[], { form, startMs }: ClientRefusal, ms: number) {
   const leastMs = performance.now() + durations.crashPoints.refusalMs(startMs);
   let refused: string | undefined;
   const isDecided = async (): Promise<boolean> => {

@@ -11,7 +11,7 @@ import type { Store } from '../driver/store.ts';
 import { cannotRefill } from '../state/quorum.ts';
 import { canSpareFollower, catchesUp } from './design.ts';
 import { load, outlastBudget } from './load.ts';
-import type { Moment } from './observations.ts';
+import type { CrashMoment } from './observations.ts';
 import type { Stage } from './stage.ts';
 
 /** The store has not done what a recording needs. The message completes "nothing is claimed, since ...". */
@@ -28,7 +28,7 @@ export interface Replacement {
 }
 
 /** What a moment knows of its recording. */
-export interface Played {
+export interface RecordedFacts {
   readonly replaced?: Replacement;
   /** When what the moment is about began. The search `writes` has the like of all earlier states. */
   readonly fromMs?: number;
@@ -44,7 +44,7 @@ interface Script {
   readonly delayMs: number;
   appliesTo(driver: Store): boolean;
   /** Runs once all nodes serve. */
-  play(stage: Stage, follower: string): Promise<Played>;
+  play(stage: Stage, follower: string): Promise<RecordedFacts>;
 }
 
 /** Enough for a key to be put and deleted between ids. */
@@ -138,7 +138,7 @@ function briefLoad(stage: Stage): Promise<void> {
   return load(stage, { clients: 4, writes: 30, syncs: 30 });
 }
 
-async function onlyFirstWrites(stage: Stage): Promise<Played> {
+async function onlyFirstWrites(stage: Stage): Promise<RecordedFacts> {
   await outlastBudget(stage);
   return {};
 }
@@ -146,7 +146,7 @@ async function onlyFirstWrites(stage: Stage): Promise<Played> {
 const { syncDelaysMs } = durations.crashPoints;
 
 /** By their names in steps. */
-export const scripts: Readonly<Record<Moment, Script>> = {
+export const scripts: Readonly<Record<CrashMoment, Script>> = {
   writes: {
     title: 'a restart, the first writes and a load',
     delayMs: syncDelaysMs.long,

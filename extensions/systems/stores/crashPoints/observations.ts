@@ -32,7 +32,7 @@ export const failureSearches = [
 export const searches = [...moments, ...failureSearches] as const;
 
 /** One of {@link moments}. */
-export type Moment = (typeof moments)[number];
+export type CrashMoment = (typeof moments)[number];
 
 /** One of {@link failureSearches}. */
 export type FailureSearch = (typeof failureSearches)[number];
@@ -46,7 +46,7 @@ export function failsCalls(search: Search): search is FailureSearch {
 }
 
 /** What the store did when it was started on a state. */
-export interface Outcome {
+export interface StartOutcome {
   /**
    * `lost`: a read lacks acknowledged ids or their values. `garbled`: it has other values. `behind`: one node never
    * gets them. `invented`: a read has what nobody wrote.
@@ -74,7 +74,7 @@ export interface Trial {
   readonly isAfterRestart?: boolean;
   /** Whether the disks have lost nothing, neither in this crash nor in an earlier one. */
   readonly isKill?: boolean;
-  readonly outcome: Outcome;
+  readonly outcome: StartOutcome;
   /** The others are only in a trial that has failed. */
   readonly crash?: string;
   readonly rule?: string;
@@ -96,7 +96,7 @@ const trial = open<Trial>({
   hasFailedCall: flag,
   isAfterRestart: optional(flag),
   isKill: optional(flag),
-  outcome: open<Outcome>({
+  outcome: open<StartOutcome>({
     is: oneOf(['kept', 'lost', 'garbled', 'behind', 'invented', 'refused', 'silent', 'unwritable']),
     node: optional(words),
     items: optional(texts),
@@ -170,7 +170,7 @@ export function isRequired(search: Search): boolean {
 }
 
 /** Whether the store is out of service, so that nothing is known of its data. */
-export function isOutage({ is }: Outcome): boolean {
+export function isOutage({ is }: StartOutcome): boolean {
   return is === 'refused' || is === 'silent' || is === 'unwritable';
 }
 

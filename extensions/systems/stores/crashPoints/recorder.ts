@@ -12,8 +12,8 @@ import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
 import { canLoseLeader, graceMs, restartsUnaided } from './design.ts';
 import { catchUpWithClient } from './memory.ts';
-import { NotRecorded, type Played, RecordingFailed, scripts, startAndWrite } from './moments.ts';
-import type { Moment, Outcome } from './observations.ts';
+import { NotRecorded, type RecordedFacts, RecordingFailed, scripts, startAndWrite } from './moments.ts';
+import type { CrashMoment, StartOutcome } from './observations.ts';
 import { NOTHING_OWED, type Owed, othersInHistory, owedAfter } from './owed.ts';
 import type { Stage } from './stage.ts';
 import { LARGEST_PICK, type SearchOptions } from './step.ts';
@@ -27,7 +27,7 @@ const located = new WeakSet<Run>();
 export class MappingsFound extends Error {}
 
 /** A recording whose states can be built. */
-export interface Recorded extends Summary, Played {
+export interface Recorded extends Summary, RecordedFacts {
   /** What was acknowledged before it began, and so must be in each of its states. */
   readonly earlier: Owed;
   readonly sent: readonly Sent[];
@@ -74,7 +74,7 @@ export class Recorder {
   }
 
   /** @throws NotRecorded */
-  async record(moment: Moment): Promise<Recorded> {
+  async record(moment: CrashMoment): Promise<Recorded> {
     const { servers } = this.stage;
     const { delayMs, play } = scripts[moment];
     await this.begin({ delayMs });
@@ -115,7 +115,7 @@ export class Recorder {
    * @throws NotRecorded if the rebuilt last state is not what the folders hold.
    * @throws MappingsFound
    */
-  async finish(played: Played = {}): Promise<Recorded> {
+  async finish(played: RecordedFacts = {}): Promise<Recorded> {
     const { servers, writer } = this.stage;
     const { driver } = servers;
     const endedMs = Date.now();
@@ -158,7 +158,7 @@ export class Recorder {
   }
 
   /** Starts the store on the saved folders. A further start comes first, so that a client which remembers elections shows that now. */
-  async #setBack(wasSent: Demand['wasSent']): Promise<Outcome> {
+  async #setBack(wasSent: Demand['wasSent']): Promise<StartOutcome> {
     const { servers } = this.stage;
     const { settleMs } = servers.run;
     const beganMs = performance.now();

@@ -4,7 +4,7 @@ import type { Cost } from '../../../../engine/search/index.ts';
 import { figure } from '../../../../reports/cases/figures.ts';
 import { WRITES_LOST } from '../../../../reports/cases/incidents.ts';
 import type { CheckContext, CostProof } from '../../history/checker.ts';
-import { isNote, type Outcome, propertyOf, type Trial } from './observations.ts';
+import { isNote, propertyOf, type StartOutcome, type Trial } from './observations.ts';
 
 type Cell = Omit<Cost<CostProof>, 'column' | 'evidence'>;
 
@@ -17,7 +17,7 @@ const NEVER = 1e10;
 /** Data that nobody can read ranks between no loss and the loss of one write. */
 const UNREADABLE = 0.5;
 
-function lostCell({ is, items = [] }: Outcome, mayLose: boolean): Cell {
+function lostCell({ is, items = [] }: StartOutcome, mayLose: boolean): Cell {
   const count = items.length;
   // A store with a budget is asked only for its older writes.
   const beyond = mayLose ? ' beyond the budget' : '';
@@ -28,7 +28,7 @@ function lostCell({ is, items = [] }: Outcome, mayLose: boolean): Cell {
   return { text, harm: count, writes: { atLeast: count } };
 }
 
-function recoveryCell({ is, node }: Outcome): Cell {
+function recoveryCell({ is, node }: StartOutcome): Cell {
   if (is === 'refused') return { text: 'never: a server does not start', harm: NEVER + 2 };
   if (is === 'silent') return { text: 'never: the store does not serve', harm: NEVER + 1 };
   if (is === 'unwritable') return { text: 'never: the store takes no write', harm: NEVER + 1 };

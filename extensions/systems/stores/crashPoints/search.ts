@@ -21,11 +21,18 @@ import { adviceFor } from '../../scenarios/advice.ts';
 import type { Store } from '../driver/store.ts';
 import { Data } from '../state/data.ts';
 import { isThorough, longestGraceMs, restartsUnaided } from './design.ts';
-import { type Pace, perform, plots, rehearse } from './failedCalls.ts';
-import { Findings, Judge } from './judge.ts';
+import { perform, plots, rehearse, type UndisturbedPace } from './failedCalls.ts';
+import { Judge, SearchFindings } from './judge.ts';
 import { catchUpWithClient, RESTARTED_FOR_CLIENT, remembers } from './memory.ts';
 import { NotRecorded, RecordingFailed } from './moments.ts';
-import { type FailureSearch, failsCalls, type Moment, type Outcome, observed, type Searched } from './observations.ts';
+import {
+  type CrashMoment,
+  type FailureSearch,
+  failsCalls,
+  observed,
+  type Searched,
+  type StartOutcome,
+} from './observations.ts';
 import { NOTHING_OWED } from './owed.ts';
 import { MappingsFound, owedBy, type Recorded, Recorder } from './recorder.ts';
 import { ClientRemembers, Servers, Unjudgeable } from './servers.ts';
@@ -58,7 +65,7 @@ function hasTimeUntil(endMs: number): boolean {
 
 class CrashSearch {
   readonly #recorder: Recorder;
-  readonly #findings = new Findings();
+  readonly #findings = new SearchFindings();
   readonly #formsTried = new Set<string>();
   #tried = 0;
   #followed = 0;
@@ -137,7 +144,7 @@ class CrashSearch {
     return this.options.form !== undefined && this.stage.servers.run.isFailing;
   }
 
-  async #crashDuring(moment: Moment): Promise<Extent> {
+  async #crashDuring(moment: CrashMoment): Promise<Extent> {
     if (moment === 'recovery') await this.#beginAfterPowerLoss();
     if (moment === 'first-start') await this.#beginAnew();
     const recorded = await this.#recorder.record(moment);
@@ -154,7 +161,7 @@ class CrashSearch {
     // Each restart for such a client would end the recording of a follow-up.
     const toFollow = remembers(this.stage.servers) ? [] : recorded.toFollow.slice(0, sample && sample / 2);
     const judge = this.#judgeOf(recorded);
-    const outcomes = new Map<number, Outcome | undefined>();
+    const outcomes = new Map<number, StartOutcome | undefined>();
     const tryOne = async (nth: number): Promise<void> => {
       const judged = await judge.judge({ nth });
       outcomes.set(nth, judged?.outcome);
@@ -238,7 +245,7 @@ class CrashSearch {
    * Gives the reason if it has left required calls out.
    * @param forms those of the points.
    */
-  async #tryCalls(search: FailureSearch, forms: readonly string[], pace: Pace): Promise<string | undefined> {
+  async #tryCalls(search: FailureSearch, forms: readonly string[], pace: UndisturbedPace): Promise<string | undefined> {
     const { driver } = this.stage.servers;
     const { sample = Number.POSITIVE_INFINITY, ms } = this.options;
     const distinct = new Set(forms).size;
@@ -265,7 +272,7 @@ class CrashSearch {
   }
 
   /** Says whether the call was hit. */
-  async #tryCall(search: FailureSearch, point: number, form: string, pace: Pace): Promise<boolean> {
+  async #tryCall(search: FailureSearch, point: number, form: string, pace: UndisturbedPace): Promise<boolean> {
     const recorded = await this.#recordFailure(search, point, pace);
     if (recorded === undefined) return false;
     const judge = this.#judgeOf(recorded);
@@ -278,7 +285,7 @@ class CrashSearch {
   }
 
   /** Runs the store again with one call failing. Gives undefined if that call was not hit. */
-  async #recordFailure(search: FailureSearch, point: number, pace: Pace): Promise<Recorded | undefined> {
+  async #recordFailure(search: FailureSearch, point: number, pace: UndisturbedPace): Promise<Recorded | undefined> {
     const { servers } = this.stage;
     for (let attempt = 0; await servers.ask('rewind', { point, attempt }); attempt += 1) {
       this.#hasAimed = true;

@@ -18,7 +18,10 @@ export interface Exit {
 }
 
 /** How a wait has ended. */
-export type Waited = { readonly is: 'done' } | { readonly is: 'late' } | { readonly is: 'exited'; readonly exit: Exit };
+export type WaitResult =
+  | { readonly is: 'done' }
+  | { readonly is: 'late' }
+  | { readonly is: 'exited'; readonly exit: Exit };
 
 /** The user has asked for crash points, and gets no verdict without them. */
 export class Unjudgeable extends DriverError {
@@ -101,7 +104,7 @@ export class Servers {
    *
    * @param holds must not reject.
    */
-  async waitUntil(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<Waited> {
+  async waitUntil(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<WaitResult> {
     const beganMs = performance.now();
     let tried: Promise<boolean> | undefined;
     let triedMs = 0;
@@ -128,7 +131,7 @@ export class Servers {
   }
 
   /** The same, but an operator restores the quorum where the design needs one. */
-  async waitForService(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<Waited> {
+  async waitForService(holds: () => Promise<boolean>, watched: readonly string[], ms: number): Promise<WaitResult> {
     const replicated = asReplicated(this.driver);
     if (replicated?.restoreQuorum === undefined) return this.waitUntil(holds, watched, ms);
     const unaided = await this.waitUntil(holds, [], unaidedMs(this.run.settleMs));

@@ -14,9 +14,9 @@ import type { Workload } from '../workloads/workload.ts';
 import { catchesUp } from './design.ts';
 import { load } from './load.ts';
 import { startAccepted } from './memory.ts';
-import type { Outcome } from './observations.ts';
+import type { StartOutcome } from './observations.ts';
 import { lackingIn, type Owed } from './owed.ts';
-import type { Waited } from './servers.ts';
+import type { WaitResult } from './servers.ts';
 import type { Stage } from './stage.ts';
 
 /** What a state must hold. */
@@ -40,14 +40,14 @@ const VALUES = 16;
 const OLDER_VALUES = 16;
 /** So many writes follow the first on a state. They put a key and delete it. */
 const FURTHER_WRITES = 3;
-const KEPT: Outcome = { is: 'kept' };
+const KEPT: StartOutcome = { is: 'kept' };
 
 /** One start of the store. */
 class Restart {
   hadStaleRead = false;
   readonly #running: readonly string[];
   /** What the latest try has seen. */
-  #seen: Outcome = { is: 'silent' };
+  #seen: StartOutcome = { is: 'silent' };
   #tries = 0;
 
   constructor(
@@ -58,7 +58,7 @@ class Restart {
   }
 
   /** A supervisor would start a server again, and some servers end after they have repaired their files. */
-  async outcome(): Promise<Outcome> {
+  async outcome(): Promise<StartOutcome> {
     const { servers } = this.stage;
     const restarted = new Set<string>();
     await startAccepted(servers, this.#running, this.demand.patienceMs);
@@ -73,7 +73,7 @@ class Restart {
     }
   }
 
-  async #look(): Promise<Waited> {
+  async #look(): Promise<WaitResult> {
     const { driver } = this.stage.servers;
     const { absent } = this.demand;
     if (absent !== undefined && absent === asReplicated(driver)?.fixedLeader)
@@ -84,7 +84,7 @@ class Restart {
   }
 
   /** A store may answer before all its nodes have joined. A write is gone only if reads go on lacking it. */
-  async #readAsApplication(): Promise<Waited> {
+  async #readAsApplication(): Promise<WaitResult> {
     const { servers } = this.stage;
     const { driver, run } = servers;
     const isAnswered = this.#noting(
@@ -107,7 +107,7 @@ class Restart {
   }
 
   /** Some stores notice that a node is behind only at the next write. */
-  async #readNodes(): Promise<Waited> {
+  async #readNodes(): Promise<WaitResult> {
     const { servers, writer } = this.stage;
     const mustHold = catchesUp(servers.driver);
     const nudgeMs = performance.now() + durations.crashPoints.nudgeMs(this.demand.patienceMs);
@@ -124,7 +124,7 @@ class Restart {
   }
 
   /** Without the fixed leader, the followers must hold the rest of each write's quorum. */
-  async #countCopies(): Promise<Outcome> {
+  async #countCopies(): Promise<StartOutcome> {
     const reads = await Promise.all(this.#running.map(async (node) => ({ ...(await this.#read(node)), node })));
     const spare = this.#running.length - ((asReplicated(this.stage.servers.driver)?.quorum ?? 1) - 1);
     const silent = reads.filter(({ is }) => is === 'silent');
@@ -135,7 +135,7 @@ class Restart {
     return items.length === 0 ? KEPT : (silent[0] ?? { is: 'lost', items });
   }
 
-  async #read(node?: string): Promise<Outcome> {
+  async #read(node?: string): Promise<StartOutcome> {
     const { driver } = this.stage.servers;
     try {
       // A library serves reads that are asked for together by one run of its command.
@@ -157,13 +157,13 @@ class Restart {
     }
   }
 
-  async #readOthers(): Promise<Outcome> {
+  async #readOthers(): Promise<StartOutcome> {
     const used = new Set(this.demand.owed.others.map(({ workload }) => workload));
     const outcomes = await Promise.all([...used].map((workload) => this.#readWorkload(workload)));
     return outcomes.find(({ is }) => is !== 'kept') ?? KEPT;
   }
 
-  async #readWorkload(workload: Workload): Promise<Outcome> {
+  async #readWorkload(workload: Workload): Promise<StartOutcome> {
     const { servers, writer } = this.stage;
     const read = await workload.read(servers.driver, undefined);
     const parts = read.filter((item) => workload.isPart?.(item));
@@ -177,7 +177,7 @@ class Restart {
   }
 
   /** A write that was never acknowledged may be listed without a value, but not with another one. */
-  async #readValues(listed: readonly string[]): Promise<Outcome> {
+  async #readValues(listed: readonly string[]): Promise<StartOutcome> {
     const { driver } = this.stage.servers;
     const acknowledged = new Set(this.demand.owed.ids);
     const stateOf = (id: string) =>
@@ -194,13 +194,13 @@ class Restart {
     return KEPT;
   }
 
-  #until(look: () => Promise<Outcome>, ms = this.demand.patienceMs): Promise<Waited> {
-    const isDecided = ({ is }: Outcome): boolean => is === 'kept' || is === 'invented';
+  #until(look: () => Promise<StartOutcome>, ms = this.demand.patienceMs): Promise<WaitResult> {
+    const isDecided = ({ is }: StartOutcome): boolean => is === 'kept' || is === 'invented';
     return this.stage.servers.waitUntil(this.#noting(look, isDecided), this.#running, ms);
   }
 
   /** A try that was left behind may answer late, and must not replace what a later one has seen. */
-  #noting(look: () => Promise<Outcome>, accepts: (outcome: Outcome) => boolean): () => Promise<boolean> {
+  #noting(look: () => Promise<StartOutcome>, accepts: (outcome: StartOutcome) => boolean): () => Promise<boolean> {
     this.#seen = { is: 'silent' };
     return async () => {
       const own = ++this.#tries;
@@ -210,13 +210,13 @@ class Restart {
     };
   }
 
-  #hasSeen(is: Outcome['is']): boolean {
+  #hasSeen(is: StartOutcome['is']): boolean {
     return this.#seen.is === is;
   }
 }
 
 /** Starts the nodes, judges them, and stops them again. */
-export async function tryState(stage: Stage, demand: Demand): Promise<Outcome> {
+export async function tryState(stage: Stage, demand: Demand): Promise<StartOutcome> {
   const restart = new Restart(stage, demand);
   const outcome = await restart.outcome();
   await stage.servers.stop();
@@ -225,7 +225,7 @@ export async function tryState(stage: Stage, demand: Demand): Promise<Outcome> {
 }
 
 /** Starts the nodes, and makes a few writes. A server that ends is started once more. The nodes are left running. */
-export async function takeWrites(stage: Stage, patienceMs: number): Promise<Outcome> {
+export async function takeWrites(stage: Stage, patienceMs: number): Promise<StartOutcome> {
   const { servers, writer } = stage;
   const { nodes } = servers.driver;
   const restarted = new Set<string>();

@@ -1,7 +1,7 @@
 /** What runs and reports make of a second process on one folder, and of a node that comes back empty at once. */
 import { describe, expect, test } from 'vitest';
 import type { SystemResult } from '../../runner/checkSystem.ts';
-import { type Flaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
+import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
 import { check } from '../../testing/verdicts.ts';
 import type { Meeting } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
@@ -78,7 +78,7 @@ describe('a second process', { tags: 'long' }, () => {
 });
 
 describe('a leader that comes back empty at once', () => {
-  const play = (...traits: (Flaw | Freedom)[]) =>
+  const play = (...traits: (ClusterFlaw | Freedom)[]) =>
     check(() => memoryCluster(...traits), { scenarios: ['empty-disk-at-once'], runs: 0 });
 
   test('must not spread its empty disk', async () => {

@@ -13,7 +13,7 @@ import { replicationOf } from '../driver/design.ts';
 import { changedBy, type Procedure, type ProcedureStep } from '../driver/procedures.ts';
 import type { Store } from '../driver/store.ts';
 import { someOf } from '../state/dataset.ts';
-import { type Milestone, Progress } from '../state/progress.ts';
+import { type Milestone, ProcedureProgress } from '../state/progress.ts';
 import { MixedStates } from './mixedStates.ts';
 
 const asMoves = answerOf('openMoves', texts);
@@ -38,7 +38,7 @@ export class Rehearsal {
   #command: Promise<unknown> | undefined;
   /** The conditions that did not hold before the commands which they follow. */
   readonly #unmet = new Set<number>();
-  readonly #progress: Progress;
+  readonly #progress: ProcedureProgress;
   readonly #states: MixedStates;
 
   /** @param look is called again and again while a step is awaited. */
@@ -50,7 +50,7 @@ export class Rehearsal {
     private readonly cluster: Cluster,
     private readonly look: () => Promise<unknown>,
   ) {
-    this.#progress = run.view(Progress);
+    this.#progress = run.view(ProcedureProgress);
     this.#states = new MixedStates(driver, run, cluster, (text) => this.#tell('left out', text));
   }
 

@@ -10,7 +10,7 @@ import type { Answer } from '../driver/store.ts';
 import { ids } from '../workloads/ids.ts';
 import { workloads } from '../workloads/index.ts';
 import type { Workload } from '../workloads/workload.ts';
-import { type Copy, Dataset, type Write } from './dataset.ts';
+import { Dataset, type Readout, type Write } from './dataset.ts';
 import { type Fetch, Fetches } from './fetches.ts';
 
 /** All that a write may answer. */
@@ -18,7 +18,7 @@ export const answers: readonly Answer[] = ['ok', 'failed', 'unknown'];
 
 /** A read that lacks writes. That is a violation, but only later reads tell whether they are lost or it was stale. */
 export interface Gap {
-  readonly copy: Copy;
+  readonly copy: Readout;
   readonly writes: readonly Write[];
   readonly line: number;
   readonly step: number;
@@ -38,7 +38,7 @@ export class Data implements View {
   /** The write that the current event answers. */
   written: Write | undefined;
   /** The read that the current event answers, with the writes that are new in it. */
-  read: { readonly copy: Copy; readonly added: readonly Write[] } | undefined;
+  read: { readonly copy: Readout; readonly added: readonly Write[] } | undefined;
   /** The value that the current event answers. */
   fetched: Fetch | undefined;
   /** The first one, where DU-1 is checked. */
@@ -156,7 +156,7 @@ export class Data implements View {
 }
 
 /** The deletions that a read shows for the first time. A read that began before the key had its value shows none. */
-function deletionsIn({ dataset, held }: Copy, { removed = [], call }: Reply): readonly Write[] {
+function deletionsIn({ dataset, held }: Readout, { removed = [], call }: Reply): readonly Write[] {
   return removed.flatMap((item) => {
     const last = dataset.latest.get(dataset.workload.keyOf(item));
     if (last === undefined || last.item !== undefined || last.answer === 'failed' || held.has(last.key)) return [];

@@ -41,7 +41,7 @@ export function nameOf({ key, item }: Change): string {
 }
 
 /** What the application, or one node, has answered last. */
-export class Copy {
+export class Readout {
   /** The lines of that read. */
   called = 0;
   answered = 0;
@@ -127,21 +127,21 @@ export class Dataset {
   readonly due: Write[] = [];
   /** Whether writes are excused for the time being. A key that passes meanwhile must be looked at again. */
   isAtRisk = false;
-  readonly #copies = new Map<string | undefined, Copy>();
+  readonly #copies = new Map<string | undefined, Readout>();
   /** The keys that have changed on a node since all were last found to agree on them. */
   readonly #uncompared = new Set<string>();
 
   constructor(readonly workload: Workload) {}
 
   /** That of a node, or without one that of the application. */
-  copy(node?: string): Copy {
-    const copy = this.#copies.get(node) ?? new Copy(this, node);
+  copy(node?: string): Readout {
+    const copy = this.#copies.get(node) ?? new Readout(this, node);
     this.#copies.set(node, copy);
     return copy;
   }
 
   /** The copies of the nodes that have answered a read which began after a line. */
-  nodeCopies(since: number): readonly Copy[] {
+  nodeCopies(since: number): readonly Readout[] {
     return [...this.#copies.values()].filter(({ node, called }) => node !== undefined && called > since);
   }
 

@@ -3,7 +3,7 @@
 import type { Sharded } from '../driver/sharded.ts';
 import { lostIn, shortfallIn } from './copies.ts';
 import type { Data } from './data.ts';
-import type { Copy, Dataset, Write } from './dataset.ts';
+import type { Dataset, Readout, Write } from './dataset.ts';
 import type { Demands } from './demands.ts';
 import type { Layout } from './layout.ts';
 
@@ -40,14 +40,14 @@ export function lackNothing({ sets }: Data, readers: readonly (string | undefine
   return copies.every((copy) => copy.called > since && copy.lacks(since).length === 0);
 }
 
-function isUntorn(copy: Copy, demands: Demands): boolean {
+function isUntorn(copy: Readout, demands: Demands): boolean {
   return copy.parts.size === 0 || !demands.wholeTransactions;
 }
 
 function isLevelIn(data: Data, set: Dataset, { members, nodes, demands, since, excusesLoss }: Question): boolean {
   const lost = new Set(excusesLoss || !demands.keptWrites ? lostIn(data, set, since, members.length) : []);
   if (data.newest) lost.delete(data.newest);
-  const isComplete = (copy: Copy): boolean =>
+  const isComplete = (copy: Readout): boolean =>
     copy.called > since &&
     (excusesLoss || !demands.noInventedItems || copy.invented.size === 0) &&
     isUntorn(copy, demands) &&
@@ -67,11 +67,11 @@ export function isWholeOnShards(
   driver: Sharded,
   layout: Layout,
   demands: Demands,
-  nodeCopies: readonly Copy[],
+  nodeCopies: readonly Readout[],
   since: number,
 ): boolean {
   const own = sets.map((set) => set.copy());
-  const isSound = (copy: Copy): boolean =>
+  const isSound = (copy: Readout): boolean =>
     copy.called > since && isUntorn(copy, demands) && !(demands.noInventedItems && copy.invented.size > 0);
   return (
     [...own, ...nodeCopies].every(isSound) &&

@@ -28,7 +28,7 @@ export interface Milestone {
 const asMilestone = answerOf('procedure', record({ name: words, is: oneOf(milestones), text: words }));
 
 /** A cluster sees at most one procedure. */
-export class Progress implements View {
+export class ProcedureProgress implements View {
   /** The procedure that has begun. */
   name: string | undefined;
   /** What the current event says of it. */

@@ -30,7 +30,7 @@ export interface Insight {
 /** A driver that reports to an account. */
 export interface AccountedStore {
   readonly driver: Store;
-  readonly account: Account;
+  readonly account: TrueAccount;
 }
 
 /** An acknowledged write. */
@@ -40,7 +40,7 @@ export interface Acknowledged {
 }
 
 /** Faults that were in force without a break, and all that followed until the next fault began. */
-export interface Outage {
+export interface TrueOutage {
   readonly kinds: Set<FaultKind>;
   readonly nodes: Set<string>;
   /** The leaders when it began. */
@@ -67,8 +67,8 @@ export function cutOffBy(links: readonly Link[], nodes: readonly string[]): read
 }
 
 /** The account of one open store. The store calls `update` whenever its state has changed. */
-export class Account {
-  #outages: Outage[] = [];
+export class TrueAccount {
+  #outages: TrueOutage[] = [];
   /** Those that no outage has been charged with. */
   #acknowledged: readonly Acknowledged[] = [];
   #newlyAcknowledged: Acknowledged[] = [];
@@ -151,7 +151,7 @@ export class Account {
   }
 
   /** Gives the outages since the last call. A write that has come back by now is not lost. */
-  take(): readonly Outage[] {
+  take(): readonly TrueOutage[] {
     if (this.#outages.length === 0) return [];
     const readable = this.#charge();
     const outages = this.#outages.splice(0);

@@ -2,17 +2,17 @@
 
 import type { Bounds, Cost, Incident } from '../../../../engine/search/index.ts';
 import { grouped, sumOf } from '../../../../model/util/lists.ts';
-import type { Acknowledged, FaultKind, Outage, Role } from './account.ts';
+import type { Acknowledged, FaultKind, Role, TrueOutage } from './account.ts';
 import type { Worst } from './timed/design.ts';
 
 /** No client can tell two instants apart that are closer than its calls take. */
 const RESOLUTION_MS = 200;
 
 /** The rows that one scenario has given, and the outages that the store has had in it. */
-export interface Played {
+export interface ScenarioRows {
   readonly name: string;
   readonly rows: readonly Incident[];
-  readonly outages: readonly Outage[];
+  readonly outages: readonly TrueOutage[];
 }
 
 /** What the comparison must know of the store. */
@@ -60,7 +60,7 @@ export function isBrief(title: string): boolean {
   return / briefly|, and /.test(title);
 }
 
-function hasRole({ nodes, leaders }: Outage, role: Role, size: number): boolean {
+function hasRole({ nodes, leaders }: TrueOutage, role: Role, size: number): boolean {
   if (nodes.size === size) return role === 'all nodes' || role === 'the node';
   if (2 * nodes.size > size) return role === 'a majority';
   if (leaders.length === 0) return role === 'one node' || role === 'the leader' || role === 'a follower';
@@ -75,7 +75,7 @@ const wasPlayed = ({ times }: Incident): boolean => times > 0;
 const hasNoTime = ({ text }: Cost): boolean => /^(needs |no failover|no load ran)/.test(text);
 
 /** The titles under which a scenario may have shown an outage. Of several, the store cannot know which the kit has chosen. */
-function titlesFor(outage: Outage, { rows }: Played, size: number): readonly string[] {
+function titlesFor(outage: TrueOutage, { rows }: ScenarioRows, size: number): readonly string[] {
   const titles = rows.filter(wasPlayed).map(({ happened }) => happened);
   const fitting = titles.filter((title) => {
     const subject = subjectOf(title);
@@ -97,11 +97,11 @@ interface Truth {
 const exactly = (value: number): Truth => ({ least: value, most: value });
 const longest = (values: readonly number[]): number => Math.max(0, ...values);
 
-function lostIn(outage: Outage, title: string): readonly Acknowledged[] {
+function lostIn(outage: TrueOutage, title: string): readonly Acknowledged[] {
   return subjectOf(title)?.fault === 'machine loss' ? (outage.lostWithMachines ?? outage.lost) : outage.lost;
 }
 
-function windowOf(outage: Outage, title: string): Truth {
+function windowOf(outage: TrueOutage, title: string): Truth {
   const lost = lostIn(outage, title);
   const endMs = Math.max(outage.beganMs, lost.at(-1)?.atMs ?? 0);
   return exactly(endMs - (lost[0]?.atMs ?? endMs));
@@ -110,9 +110,9 @@ function windowOf(outage: Outage, title: string): Truth {
 const countsFromEnd = ({ text }: Cost): boolean => text.includes('after the fault ended');
 
 /** A row need not cover the stall of an idle store, which no client has met, nor one that began after its recovery. */
-function stallOf({ stalls, beganMs, endedMs, normalMs, isLoaded }: Outage, cost: Cost): Truth {
+function stallOf({ stalls, beganMs, endedMs, normalMs, isLoaded }: TrueOutage, cost: Cost): Truth {
   const sinceMs = countsFromEnd(cost) ? (endedMs ?? Number.POSITIVE_INFINITY) : beganMs;
-  const lengthSince = ({ fromMs, toMs }: Outage['stalls'][number]): number => toMs - Math.max(fromMs, sinceMs);
+  const lengthSince = ({ fromMs, toMs }: TrueOutage['stalls'][number]): number => toMs - Math.max(fromMs, sinceMs);
   const own = longest(stalls.filter(({ fromMs }) => fromMs <= (normalMs ?? fromMs)).map(lengthSince));
   const whole = longest(stalls.map(({ fromMs, toMs }) => toMs - fromMs));
   return { least: isLoaded ? own : 0, most: countsFromEnd(cost) ? longest(stalls.map(lengthSince)) : whole };
@@ -122,13 +122,13 @@ function stallOf({ stalls, beganMs, endedMs, normalMs, isLoaded }: Outage, cost:
  * In a row for several faults, the kit decides for how long too few nodes run, and one stall may reach over several
  * outages. So only the time after the last fault is certainly the store's.
  */
-function mixedStallOf({ stalls, endedMs, isLoaded }: Outage): Truth {
+function mixedStallOf({ stalls, endedMs, isLoaded }: TrueOutage): Truth {
   const stall = stalls.find(({ fromMs, toMs }) => endedMs !== undefined && fromMs <= endedMs && endedMs < toMs);
   return { least: stall && isLoaded ? stall.toMs - (endedMs ?? 0) : 0, most: Number.POSITIVE_INFINITY };
 }
 
 /** A store that was not back to normal when the next fault came, or the scenario ended, may have needed any time. */
-function recoveryOf({ endedMs, normalMs }: Outage): Truth {
+function recoveryOf({ endedMs, normalMs }: TrueOutage): Truth {
   if (endedMs === undefined || normalMs === undefined) return { least: 0, most: Number.POSITIVE_INFINITY };
   return exactly(normalMs - endedMs);
 }
@@ -137,7 +137,7 @@ function recoveryOf({ endedMs, normalMs }: Outage): Truth {
 interface Measure {
   readonly column: RegExp;
   readonly unit: 'ms' | 'writes';
-  truthOf(outage: Outage, title: string, cost: Cost): Truth;
+  truthOf(outage: TrueOutage, title: string, cost: Cost): Truth;
   worstOf?(worst: Worst, cost: Cost): number;
 }
 
@@ -160,7 +160,7 @@ export function isNear(ms: number, truthMs: number): boolean {
 
 /** An outage with its scenario, and the rows that may show it. */
 interface Placed {
-  readonly outage: Outage;
+  readonly outage: TrueOutage;
   readonly scenario: string;
   readonly titles: readonly string[];
 }
@@ -170,7 +170,7 @@ class Comparison {
 
   constructor(
     private readonly table: readonly Incident[],
-    played: readonly Played[],
+    played: readonly ScenarioRows[],
     private readonly known: Known,
   ) {
     this.#placed = played.flatMap((each) =>
@@ -232,7 +232,7 @@ class Comparison {
   }
 
   /** Whether a row states an upper bound that an outage has exceeded. */
-  #hides(title: string, outage: Outage, measure: Measure): boolean {
+  #hides(title: string, outage: TrueOutage, measure: Measure): boolean {
     const row = this.table.find(({ happened }) => happened === title);
     const cost = row?.costs.find(({ column }) => measure.column.test(column));
     const atMost = cost?.[measure.unit]?.atMost;
@@ -244,7 +244,11 @@ class Comparison {
 const slackOf = ({ unit }: Measure): number => (unit === 'ms' ? RESOLUTION_MS : 0);
 
 /** Judges each cell of a table that the kit has made of these scenarios. */
-export function judgeCells(table: readonly Incident[], played: readonly Played[], known: Known): readonly JudgedCell[] {
+export function judgeCells(
+  table: readonly Incident[],
+  played: readonly ScenarioRows[],
+  known: Known,
+): readonly JudgedCell[] {
   const comparison = new Comparison(table, played, known);
   return table
     .filter(wasPlayed)

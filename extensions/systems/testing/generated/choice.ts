@@ -14,7 +14,7 @@ import { openStore, type StoreDescription } from './store.ts';
 export const JOBS = 3;
 
 /** What one extra scenario has done on a fresh store. */
-export interface Trial {
+export interface ScenarioTrial {
   /** The id of the scenario. */
   readonly name: string;
   readonly catches: boolean;
@@ -44,7 +44,7 @@ export function isTelling({ flaw }: StoreDescription): boolean {
 }
 
 /** Tries each candidate on a flawed store. There is nothing to try if the required and the random scenarios catch the flaw. */
-export async function trialsOn(store: StoreDescription, seed: number): Promise<readonly Trial[]> {
+export async function trialsOn(store: StoreDescription, seed: number): Promise<readonly ScenarioTrial[]> {
   const open = () => openStore(store);
   const how = { seed, jobs: JOBS, bail: true, hasRandomScenarios: true };
   const { verdict } = await search(open, { ...how, isWanted: ({ isExtra }) => !isExtra });
@@ -52,7 +52,7 @@ export async function trialsOn(store: StoreDescription, seed: number): Promise<r
   return inFakeTime(async () => {
     const target = await SystemTarget.open(open);
     const candidates = [...target.goals, ...target.onRequest].filter(isCandidate);
-    const trials: Trial[] = [];
+    const trials: ScenarioTrial[] = [];
     for (const { id: name = '', scenario } of candidates.flatMap(({ cases }) => cases)) {
       const beganMs = performance.now();
       trials.push({ name, catches: await catches(target, scenario), ms: performance.now() - beganMs });
@@ -69,7 +69,7 @@ export interface Chosen {
 }
 
 /** Takes again and again the scenario that catches the most further flaws for its time, until none catches any. */
-export function choose(stores: readonly (readonly Trial[])[]): readonly Chosen[] {
+export function choose(stores: readonly (readonly ScenarioTrial[])[]): readonly Chosen[] {
   const all = stores.flat();
   const names = [...new Set(all.map(({ name }) => name))].sort();
   const meanMs = (name: string): number => {
@@ -77,7 +77,7 @@ export function choose(stores: readonly (readonly Trial[])[]): readonly Chosen[]
     return own.reduce((sum, { ms }) => sum + ms, 0) / own.length;
   };
   const costs = new Map(names.map((name) => [name, meanMs(name)]));
-  const isCaughtBy = (trials: readonly Trial[], name: string) =>
+  const isCaughtBy = (trials: readonly ScenarioTrial[], name: string) =>
     trials.some((each) => each.name === name && each.catches);
   const worthOf = ({ name, flaws }: Chosen): number => flaws / (costs.get(name) ?? 1);
   const chosen: Chosen[] = [];

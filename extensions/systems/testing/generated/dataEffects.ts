@@ -7,7 +7,7 @@ import { asReplicated } from '../../stores/driver/design.ts';
 import type { Answer } from '../../stores/driver/store.ts';
 import { hasValue } from '../../stores/workloads/values.ts';
 import { type Design, hasNodeValues, hasTransactions, repairsLazily } from './design.ts';
-import { type Effect, mustServe, type Scene } from './effects.ts';
+import { type FlawEffect, mustServe, type Scene } from './effects.ts';
 
 type Rows = Readonly<Record<string, readonly string[]>>;
 
@@ -19,7 +19,7 @@ function edited(rows: Rows | undefined, keeps: (id: string, row: string) => bool
 }
 
 /** The last row of the newest transactions is undone, for all readers or on the nodes that have the fault. */
-function tearing(where: 'everywhere' | 'on the node'): Effect['apply'] {
+function tearing(where: 'everywhere' | 'on the node'): FlawEffect['apply'] {
   return ({ sound, trigger, count, broke }) => {
     const committed: string[] = [];
     const torn = new Map<string, readonly string[]>();
@@ -42,7 +42,7 @@ function tearing(where: 'everywhere' | 'on the node'): Effect['apply'] {
 }
 
 /** Of two transactions that overlap on the same rows, the later commit overwrites the earlier. It needs no fault. */
-const losingUpdates: Effect['apply'] = ({ sound, broke }) => {
+const losingUpdates: FlawEffect['apply'] = ({ sound, broke }) => {
   const commits = new Map<string, readonly string[]>();
   const overwritten = new Set<string>();
   return {
@@ -64,7 +64,7 @@ const losingUpdates: Effect['apply'] = ({ sound, broke }) => {
  * Commits transactions and leaves their rows as they were. It needs no fault.
  * @param isDropped gets the number of transactions that the same rows have had before.
  */
-function droppingUpdates(isDropped: (earlier: number) => boolean): Effect['apply'] {
+function droppingUpdates(isDropped: (earlier: number) => boolean): FlawEffect['apply'] {
   return ({ sound, broke }) => {
     const commits = new Map<string, number>();
     const dropped = new Set<string>();
@@ -85,7 +85,7 @@ function droppingUpdates(isDropped: (earlier: number) => boolean): Effect['apply
 }
 
 /** A row that is updated vanishes, as if the store deleted the old version and failed to insert the new one. */
-const losingUpdatedRows: Effect['apply'] = ({ sound, broke }) => ({
+const losingUpdatedRows: FlawEffect['apply'] = ({ sound, broke }) => ({
   async readRows(node) {
     const rows = Object.entries((await sound.readRows?.(node)) ?? {});
     const kept = rows.filter(([, ids]) => ids.length <= 1);
@@ -99,7 +99,7 @@ function misjudgingExpiry(
   which: 'expired' | 'alive',
   misleads: (node: string | undefined, hit: readonly string[]) => boolean,
 ) {
-  return ({ sound, trigger, count, broke }: Scene): ReturnType<Effect['apply']> => {
+  return ({ sound, trigger, count, broke }: Scene): ReturnType<FlawEffect['apply']> => {
     const endsMs = new Map<string, number>();
     let readMs = 0;
     const misjudged = new Map<string, readonly string[]>();
@@ -129,7 +129,7 @@ function misjudgingExpiry(
 }
 
 /** A node that was away gets the names of the writes that it has missed, and other bytes. */
-const withoutBytes: Effect['apply'] = ({ sound, trigger, count, broke }) => {
+const withoutBytes: FlawEffect['apply'] = ({ sound, trigger, count, broke }) => {
   const hollow = new Map<string, readonly string[]>();
   let left = 0;
   trigger.onStrike = () => {
@@ -151,9 +151,9 @@ const withoutBytes: Effect['apply'] = ({ sound, trigger, count, broke }) => {
   };
 };
 
-const hitsOneNode: Effect['fits'] = (_, { role }) => role !== 'a majority' && role !== 'all nodes';
+const hitsOneNode: FlawEffect['fits'] = (_, { role }) => role !== 'a majority' && role !== 'all nodes';
 
-const isIsolated: Effect['fits'] = ({ transactions }) => transactions === 'isolated';
+const isIsolated: FlawEffect['fits'] = ({ transactions }) => transactions === 'isolated';
 
 /** Every such effect, by its name in reports of misses. */
 export const dataEffects = {
@@ -179,4 +179,4 @@ export const dataEffects = {
     fits: (design, condition) => hasNodeValues(design) && showsNodes(design) && mustServe(design, condition),
     apply: withoutBytes,
   },
-} as const satisfies Record<string, Effect>;
+} as const satisfies Record<string, FlawEffect>;

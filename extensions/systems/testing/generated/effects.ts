@@ -25,7 +25,7 @@ export interface Scene {
 }
 
 /** One way to break a promise. */
-export interface Effect {
+export interface FlawEffect {
   /** Whether it can break a promise of this design under this condition. */
   fits(design: Design, condition: Condition): boolean;
   /** The members that it replaces. */
@@ -93,7 +93,7 @@ export function mustServe(design: Design, condition: Condition): boolean {
   );
 }
 
-function loses(which: 'oldest' | 'newest'): Effect {
+function loses(which: 'oldest' | 'newest'): FlawEffect {
   return {
     fits: () => true,
     apply(scene) {
@@ -104,7 +104,7 @@ function loses(which: 'oldest' | 'newest'): Effect {
   };
 }
 
-function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string | undefined): Effect {
+function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string | undefined): FlawEffect {
   return {
     fits: ({ hasValues }) => hasValues,
     apply(scene) {
@@ -126,7 +126,7 @@ function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string 
 }
 
 /** One node acknowledges alone: the leader, or else one that has no fault. The others get those writes once they reach it again. */
-const acknowledgesAhead: Effect = {
+const acknowledgesAhead: FlawEffect = {
   fits: (design, condition) =>
     design.layout !== 'sharded' &&
     (condition.role === 'a majority' || (condition.fault === 'partition' && condition.role === 'the leader')),
@@ -286,4 +286,4 @@ export const effects = {
       });
     },
   },
-} as const satisfies Record<string, Effect>;
+} as const satisfies Record<string, FlawEffect>;

@@ -10,7 +10,7 @@ import { never, pause } from '../memoryCluster.ts';
 import { type Design, hasLeader } from './design.ts';
 
 /** A write. Of the changes of one key, that with the highest number counts. */
-export interface Change {
+export interface NumberedWrite {
   readonly number: number;
   readonly sort: 'id' | 'key' | 'expiring' | 'transaction';
   readonly key: string;
@@ -19,9 +19,9 @@ export interface Change {
 }
 
 /** One node. */
-export interface Replica {
+export interface GeneratedNode {
   readonly name: string;
-  readonly changes: Set<Change>;
+  readonly changes: Set<NumberedWrite>;
   isStopped: boolean;
   isFrozen: boolean;
   isFull: boolean;
@@ -33,18 +33,18 @@ export interface Replica {
 
 /** The nodes of one store, and what they do together. */
 export class Replicas {
-  readonly all: Replica[] = [];
+  readonly all: GeneratedNode[] = [];
   readonly quorum: number;
   /** Each id that was sent to any node, with its change. */
-  readonly ids = new Map<string, Change>();
+  readonly ids = new Map<string, NumberedWrite>();
   links: readonly Link[] = [];
   /** How many holders it takes to read a change: the data shards of an erasure code, or else one copy. */
   readonly #needed: number;
-  #leader: Replica | undefined;
+  #leader: GeneratedNode | undefined;
   /** When the election that is under way has begun. */
   #electingSinceMs: number | undefined;
   /** All changes, by their numbers from 1. */
-  readonly #made: Change[] = [];
+  readonly #made: NumberedWrite[] = [];
   #calls = 0;
 
   constructor(private readonly design: Design) {
@@ -72,19 +72,19 @@ export class Replicas {
     for (const gone of this.all.splice(this.all.indexOf(this.named(name)), 1)) gone.isStopped = true;
   }
 
-  named(name: string): Replica {
+  named(name: string): GeneratedNode {
     const found = this.all.find((each) => each.name === name);
     if (found === undefined) throw new Error(`there is no node ${name}`);
     return found;
   }
 
   /** Whether the node accepts connections. A frozen one does, but answers nothing. */
-  listens({ isStopped, isDamaged, upAtMs }: Replica): boolean {
+  listens({ isStopped, isDamaged, upAtMs }: GeneratedNode): boolean {
     return !isStopped && !isDamaged && upAtMs <= performance.now();
   }
 
   /** The leader, once an election that is needed has had its time. The winner first collects what its voters hold. */
-  leader(): Replica | undefined {
+  leader(): GeneratedNode | undefined {
     if (this.design.layout !== 'failover' || (this.#leader && this.#hasQuorum(this.#leader))) return this.#leader;
     const winner = this.all.findLast((each) => this.#hasQuorum(each));
     this.#leader = undefined;
@@ -97,7 +97,7 @@ export class Replicas {
     return winner;
   }
 
-  async write(sort: Change['sort'], key: string, value: string | undefined): Promise<Answer> {
+  async write(sort: NumberedWrite['sort'], key: string, value: string | undefined): Promise<Answer> {
     const entry = await this.#entry();
     if (entry === undefined || entry.isFull) return 'failed';
     const holders = this.#peersOf(entry).filter(({ isFull }) => !isFull);
@@ -113,7 +113,7 @@ export class Replicas {
   }
 
   /** The nodes from which the application's read gets its answer. */
-  async sources(): Promise<readonly Replica[]> {
+  async sources(): Promise<readonly GeneratedNode[]> {
     const entry = await this.#entry();
     const peers = entry === undefined ? [] : this.#peersOf(entry);
     if (entry !== undefined && hasLeader(this.design)) return [entry];
@@ -124,19 +124,19 @@ export class Replicas {
   }
 
   /** The changes that can be read from these nodes together. */
-  contents(sources: readonly Replica[]): Iterable<Change> {
+  contents(sources: readonly GeneratedNode[]): Iterable<NumberedWrite> {
     return sources.length === 1 && sources[0] ? sources[0].changes : this.#readable(sources);
   }
 
   /** Whether a change can be read from these nodes together. */
-  canRead(change: Change, sources: readonly Replica[]): boolean {
+  canRead(change: NumberedWrite, sources: readonly GeneratedNode[]): boolean {
     return sources.filter(({ changes }) => changes.has(change)).length >= this.#needed;
   }
 
   /** Each node takes what it lacks from those that it reaches. Shards that can never be read again are removed. */
   repair(): void {
     // Nodes with the same peers get the same, which is costly to collect.
-    const collected = new Map<string, readonly Change[]>();
+    const collected = new Map<string, readonly NumberedWrite[]>();
     for (const replica of this.all.filter((each) => this.#runs(each) && !each.isFull)) {
       const peers = this.#peersOf(replica);
       const names = peers.map(({ name }) => name).join();
@@ -148,28 +148,29 @@ export class Replicas {
     }
   }
 
-  #runs(replica: Replica): boolean {
+  #runs(replica: GeneratedNode): boolean {
     return this.listens(replica) && !replica.isFrozen;
   }
 
   /** The running nodes that talk with this one in both directions, itself included. */
-  #peersOf(replica: Replica): readonly Replica[] {
-    const isCut = ({ name }: Replica) => this.links.some((link) => link.includes(name) && link.includes(replica.name));
+  #peersOf(replica: GeneratedNode): readonly GeneratedNode[] {
+    const isCut = ({ name }: GeneratedNode) =>
+      this.links.some((link) => link.includes(name) && link.includes(replica.name));
     return this.#runs(replica) ? this.all.filter((each) => each === replica || (this.#runs(each) && !isCut(each))) : [];
   }
 
-  #hasQuorum(replica: Replica): boolean {
+  #hasQuorum(replica: GeneratedNode): boolean {
     return this.#peersOf(replica).length >= this.quorum;
   }
 
-  #readable(sources: readonly Replica[]): readonly Change[] {
+  #readable(sources: readonly GeneratedNode[]): readonly NumberedWrite[] {
     const holders = new Uint8Array(this.#made.length + 1);
     for (const { changes } of sources) for (const { number } of changes) holders[number] = (holders[number] ?? 0) + 1;
     return this.#made.filter(({ number }) => (holders[number] ?? 0) >= this.#needed);
   }
 
   /** The node that takes the client's next call. A call to a frozen one waits until it is resumed. */
-  async #entry(): Promise<Replica | undefined> {
+  async #entry(): Promise<GeneratedNode | undefined> {
     await pause(this.design.callMs);
     const listening = this.all.filter((each) => this.listens(each));
     this.#calls += 1;

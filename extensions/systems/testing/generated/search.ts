@@ -5,11 +5,11 @@ import type { SystemFailure, SystemRun } from '../../runner/outcome.ts';
 import { SystemTarget, USUAL_TIME_MS } from '../../runner/target.ts';
 import type { SystemScenario } from '../../scenarios/kind.ts';
 import { inFakeTime } from '../fakeTime.ts';
-import type { Account, AccountedStore } from './account.ts';
-import type { Played } from './cells.ts';
+import type { AccountedStore, TrueAccount } from './account.ts';
+import type { ScenarioRows } from './cells.ts';
 
 /** How a run differs from the default one. */
-export interface Search {
+export interface RunOptions {
   readonly seed: number;
   readonly jobs: number;
   readonly bail?: boolean;
@@ -21,7 +21,7 @@ export interface Search {
 }
 
 /** Searches on the simulated clock, and shrinks nothing. */
-export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !isOnRequest, ...how }: Search) {
+export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !isOnRequest, ...how }: RunOptions) {
   return inFakeTime(async () => {
     const target = await SystemTarget.open(open, { jobs: how.jobs });
     const { properties, arbitrary, attempts, lanes, sizeOf, withEarlier, goals, onRequest } = target;
@@ -56,8 +56,8 @@ export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !is
  * @param isWhole whether to make a default run, and not only the scenarios of the table.
  */
 export async function searchAccounted(open: () => AccountedStore, seed: number, isWhole: boolean) {
-  const played: Played[] = [];
-  let account: Account | undefined;
+  const played: ScenarioRows[] = [];
+  let account: TrueAccount | undefined;
   const openDriver = () => {
     const opened = open();
     account = opened.account;

@@ -8,19 +8,19 @@ import type { MachineFaults, Replicated } from '../../stores/driver/store.ts';
 import { never, pause } from '../memoryCluster.ts';
 import { MemoryShards } from '../memoryShards.ts';
 import { type Design, hasNodeValues, hasTransactions, repairsLazily } from './design.ts';
-import { type Change, type Replica, Replicas } from './replicas.ts';
+import { type GeneratedNode, type NumberedWrite, Replicas } from './replicas.ts';
 
 const SETTLE_MS = 20_000;
 
 /** A driver of either kind, as a plain object whose members can be replaced. */
 export type GeneratedDriver = Replicated | Sharded;
 
-function idsIn(changes: Iterable<Change>): readonly string[] {
+function idsIn(changes: Iterable<NumberedWrite>): readonly string[] {
   return [...changes].filter(({ sort }) => sort === 'id').map(({ key }) => key);
 }
 
-function keysIn(changes: Iterable<Change>): Record<string, string> {
-  const latest = new Map<string, Change>();
+function keysIn(changes: Iterable<NumberedWrite>): Record<string, string> {
+  const latest = new Map<string, NumberedWrite>();
   for (const change of changes)
     if (change.sort === 'key' && change.number > (latest.get(change.key)?.number ?? 0)) latest.set(change.key, change);
   const keys: Record<string, string> = {};
@@ -28,12 +28,12 @@ function keysIn(changes: Iterable<Change>): Record<string, string> {
   return keys;
 }
 
-function unexpiredIn(changes: Iterable<Change>): readonly string[] {
+function unexpiredIn(changes: Iterable<NumberedWrite>): readonly string[] {
   const nowMs = performance.now();
   return [...changes].filter(({ sort, value }) => sort === 'expiring' && Number(value) > nowMs).map(({ key }) => key);
 }
 
-function rowsIn(changes: Iterable<Change>): Record<string, readonly string[]> {
+function rowsIn(changes: Iterable<NumberedWrite>): Record<string, readonly string[]> {
   const rows: Record<string, readonly string[]> = {};
   for (const { sort, key, value = '' } of changes)
     if (sort === 'transaction') for (const row of value.split(' ')) rows[row] = [...(rows[row] ?? []), key];
@@ -46,7 +46,7 @@ function faultsOf(replicas: Replicas, { repair, recoveryMs }: Design) {
     if (repair === 'at once') setTimeout(() => replicas.repair(), 2 * recoveryMs);
     return 'it took effect';
   };
-  const change = async (nodes: readonly string[], to: Partial<Replica>): Promise<string> => {
+  const change = async (nodes: readonly string[], to: Partial<GeneratedNode>): Promise<string> => {
     for (const node of nodes) Object.assign(replicas.named(node), to);
     // The leader may be gone, and an election takes its time from the moment at which that is noticed.
     replicas.leader();
@@ -77,7 +77,7 @@ function faultsOf(replicas: Replicas, { repair, recoveryMs }: Design) {
 
 /** Opens a store with a quorum on these nodes. */
 export function replicatedStore(design: Design, replicas = new Replicas(design)): Replicated {
-  const contents = async (node?: string): Promise<Iterable<Change>> => {
+  const contents = async (node?: string): Promise<Iterable<NumberedWrite>> => {
     if (node === undefined) return replicas.contents(await replicas.sources());
     await pause(design.callMs / 4);
     const replica = replicas.named(node);

@@ -5,10 +5,10 @@
 
 import * as fc from 'fast-check';
 import type { Answer } from '../../stores/driver/store.ts';
-import { Account, type AccountedStore } from './account.ts';
+import { type AccountedStore, TrueAccount } from './account.ts';
 import { dataEffects } from './dataEffects.ts';
 import { type Design, designs, hasLeader } from './design.ts';
-import { type Effect, effects, type Scene } from './effects.ts';
+import { effects, type FlawEffect, type Scene } from './effects.ts';
 import { type GeneratedDriver, soundStore } from './soundStore.ts';
 import { type Condition, roles, Trigger, triggerFaults } from './trigger.ts';
 
@@ -24,7 +24,7 @@ export interface StoreDescription {
   readonly flaw?: Flaw;
 }
 
-const effectsByName: ReadonlyMap<string, Effect> = new Map(Object.entries({ ...effects, ...dataEffects }));
+const effectsByName: ReadonlyMap<string, FlawEffect> = new Map(Object.entries({ ...effects, ...dataEffects }));
 
 /** Whether the design has the role and the fault, and promises to survive that fault there. */
 function canHappen(design: Design, { fault, role }: Condition): boolean {
@@ -141,7 +141,7 @@ export function accountedStore(description: StoreDescription): AccountedStore {
   const driver = openStore(description, undefined, (ids) => {
     lost = ids;
   });
-  const account = new Account({
+  const account = new TrueAccount({
     nodes: driver.nodes,
     leaders: [],
     takesWrites: true,

@@ -25,7 +25,7 @@ import {
 export type CallAnswer = keyof typeof errorNumbers | undefined;
 
 /** Decides about a call. The call waits for as long as the promise does. */
-export type CallHandler = (call: Call) => CallAnswer | Promise<CallAnswer>;
+export type CallHandler = (call: HeldCall) => CallAnswer | Promise<CallAnswer>;
 
 /** What a path in a call means. */
 export interface Resolved {
@@ -43,7 +43,7 @@ const LONGEST_PATH = 4096;
 const MOST_LINKS = 40;
 
 /** A call that waits. Paths are those that the calling process sees. Its methods throw if that process has ended. */
-export class Call {
+export class HeldCall {
   readonly #process: string;
 
   constructor(
@@ -148,7 +148,7 @@ export class CallGate {
     notification.copy(response, 0, 0, 8);
     let answer: CallAnswer;
     try {
-      const call = name && new Call(name, notification, this.place.processFolder);
+      const call = name && new HeldCall(name, notification, this.place.processFolder);
       if (call?.name === LISTING) this.place.beforeListing?.(call.fileOf(0));
       else answer = call && (await this.handler(call));
     } catch {

@@ -4,7 +4,7 @@
  */
 
 import { constants } from 'node:fs';
-import type { Call, Resolved } from './gate.ts';
+import type { HeldCall, Resolved } from './gate.ts';
 import type { CallName, Watch } from './relay.ts';
 
 /** A change or sync of one file, by its absolute path. */
@@ -21,7 +21,7 @@ const CHANGING_FLAGS = constants.O_CREAT | constants.O_TRUNC;
 type Exists = (path: string) => boolean;
 
 /** Gives nothing for a call that would change nothing, such as the removal of a file that is not there. */
-type Reader = (call: Call, exists: Exists) => FileOperation | undefined;
+type Reader = (call: HeldCall, exists: Exists) => FileOperation | undefined;
 
 const onDescriptor =
   (verb: FileOperation['verb']): Reader =>
@@ -86,11 +86,11 @@ export const openingCalls: Watch = { calls: ['open', 'openat'] };
 export const readingCalls: Watch = { calls: ['read', 'pread64', 'readv'] };
 
 /** The file that a call opens. */
-export function openedBy(call: Call): Resolved {
+export function openedBy(call: HeldCall): Resolved {
   return call.name === 'openat' ? call.pathOf(1, 0, 'followed') : call.pathOf(0, undefined, 'followed');
 }
 
 /** What one of {@link changingCalls} is about to do. */
-export function operationOf(call: Call, exists: Exists): FileOperation | undefined {
+export function operationOf(call: HeldCall, exists: Exists): FileOperation | undefined {
   return readers.get(call.name)?.(call, exists);
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { durations } from '../../../../host/durations.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { within } from '../../../history/run.ts';
-import type { Change } from '../../data.ts';
+import type { SourceChange } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import type { LoadedJob } from '../file.ts';
@@ -60,7 +60,7 @@ export class DatabaseSource implements JobSource {
     return new DatabaseSource(server, proxy, new Tables(loaded, place, server.dialect));
   }
 
-  change(changes: readonly Change[]): boolean {
+  change(changes: readonly SourceChange[]): boolean {
     this.tables.varied.change(changes);
     for (const change of changes) {
       if (change.is === 'database') this.#others.add(change.name);

@@ -7,14 +7,14 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { Scope } from '../../../../host/processes/scope.ts';
 
 /** What happens once, when an answer of the server contains a text. The job gets the rest of the answer afterwards. */
-export interface Trigger {
+export interface AnswerTrigger {
   readonly pattern: RegExp;
   act(): unknown;
 }
 
 /** Passes bytes on in both directions. It knows no protocol. */
 export class DatabaseProxy {
-  trigger: Trigger | undefined;
+  trigger: AnswerTrigger | undefined;
   /** Whether an answer has had one of the kit's rows. */
   hasPassedRows = false;
   #isDown = false;

@@ -11,13 +11,13 @@ import type { Processes } from '../../../../host/processes/processes.ts';
 import type { SqlClient } from '../../../clients/sql.ts';
 import { JobError } from '../errors.ts';
 import type { Workplace } from '../fence/workplace.ts';
-import type { Dialect, Query } from './dialect.ts';
+import type { SelectRows, SourceDialect } from './dialect.ts';
 import type { Databases } from './otherDatabases.ts';
 import type { Variables } from './source.ts';
 import type { Database } from './tables.ts';
 
 /** The names under which a job finds its database. */
-export interface Login {
+export interface JobLogin {
   readonly database: string;
   readonly user: string;
   readonly password: string;
@@ -32,7 +32,7 @@ export interface DatabaseServer extends Database {
   readonly usualSockets: readonly string[];
   /** The variables that client programs and container images read. */
   readonly variables: Variables;
-  readonly dialect: Dialect;
+  readonly dialect: SourceDialect;
   readonly databases: Databases;
   /** Leaves the job's database there, but empty. */
   clear(): Promise<void>;
@@ -139,7 +139,7 @@ export function releaseFolders(parent: string, pattern: RegExp): readonly string
 /** Lets work use a client, and then closes the client. */
 export async function withClient<Result>(
   opening: Promise<SqlClient>,
-  work: (query: Query) => Promise<Result>,
+  work: (query: SelectRows) => Promise<Result>,
 ): Promise<Result> {
   const client = await opening;
   return work((statement) => client.query(SERVER, statement)).finally(() => client.close());

@@ -6,7 +6,7 @@
 import type { DatabaseObject, DataSort } from '../../data.ts';
 
 /** Runs a statement, and gives the rows that it selects. */
-export type Query = (statement: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
+export type SelectRows = (statement: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
 
 /** Something that a database holds. */
 export interface Item {
@@ -20,7 +20,7 @@ export interface Item {
 }
 
 /** What differs between databases. */
-export interface Dialect {
+export interface SourceDialect {
   /** The types of columns for long texts and for bytes. */
   readonly textType: string;
   readonly bytesType: string;
@@ -32,7 +32,7 @@ export interface Dialect {
   /** Appends a text to the column `tag` of two tables, in one transaction. */
   appending(text: string, tables: readonly [string, string]): string;
   /** All that the database holds. A server leaves out the tables and other things whose names lack `part`. */
-  items(query: Query, part?: string): Promise<readonly Item[]>;
+  items(query: SelectRows, part?: string): Promise<readonly Item[]>;
 }
 
 const tableOf = (name: string, columns: string, ...rows: readonly string[]): readonly string[] => [
@@ -88,8 +88,9 @@ const WATCHED = ['CREATE TABLE watched (id integer)', 'INSERT INTO watched VALUE
 export const identifier = (name: unknown): string => `"${String(name).replaceAll('"', '""')}"`;
 const backticked = (name: unknown): string => `\`${String(name).replaceAll('`', '``')}\``;
 const hexOf = (value: string): string => Buffer.from(value).toString('hex');
-const rowsOf = async (query: Query, select: string) => (await query(select)).map((row) => JSON.stringify(row));
-const namedWith = (rows: Awaited<ReturnType<Query>>, part = '') => rows.filter(({ name }) => `${name}`.includes(part));
+const rowsOf = async (query: SelectRows, select: string) => (await query(select)).map((row) => JSON.stringify(row));
+const namedWith = (rows: Awaited<ReturnType<SelectRows>>, part = '') =>
+  rows.filter(({ name }) => `${name}`.includes(part));
 const appendingInTurn = (text: string, tables: readonly string[]): string =>
   tables.map((table) => `UPDATE ${table} SET tag = tag || '${text}'`).join('; ');
 
@@ -105,7 +106,7 @@ const POSTGRES_ITEMS = `SELECT type, nspname AS space, name FROM (
   UNION SELECT 'generated column', quote_ident(table_schema)::regnamespace::oid, 'of ' || table_name FROM information_schema.columns WHERE is_generated = 'ALWAYS'
 ) AS items JOIN pg_namespace ON pg_namespace.oid = owner WHERE ${USER_SCHEMAS} ORDER BY 1, 2, 3`;
 
-export const postgresDialect: Dialect = {
+export const postgresDialect: SourceDialect = {
   textType: 'text',
   bytesType: 'bytea',
   text: (hex) => `convert_from(decode('${hex}', 'hex'), 'UTF8')`,
@@ -147,7 +148,7 @@ const MYSQL_ITEMS = [
 ];
 
 /** The client would round a time to milliseconds, and a number in JSON to a floating-point one. */
-async function mysqlRows(query: Query, table: string): Promise<readonly string[]> {
+async function mysqlRows(query: SelectRows, table: string): Promise<readonly string[]> {
   const columns = (await query(`SHOW COLUMNS FROM ${table}`)).map(({ Field, Type }, nth) =>
     /^(date|time|json|longtext)/.test(String(Type))
       ? `CAST(${backticked(Field)} AS CHAR) AS c${nth}`
@@ -156,7 +157,7 @@ async function mysqlRows(query: Query, table: string): Promise<readonly string[]
   return rowsOf(query, `SELECT ${columns.join(', ')} FROM ${table}`);
 }
 
-async function mysqlTable(query: Query, name: string): Promise<readonly Item[]> {
+async function mysqlTable(query: SelectRows, name: string): Promise<readonly Item[]> {
   const [shown] = await query(`SHOW CREATE TABLE ${backticked(name)}`);
   const definition = String(shown?.['Create Table']);
   const next = /^\) .*\bAUTO_INCREMENT=(\d+)/m.exec(definition)?.[1];
@@ -172,7 +173,7 @@ async function mysqlTable(query: Query, name: string): Promise<readonly Item[]> 
   ];
 }
 
-export const mysqlDialect: Dialect = {
+export const mysqlDialect: SourceDialect = {
   textType: 'MEDIUMTEXT CHARACTER SET utf8mb4',
   bytesType: 'BLOB',
   text: (hex) => `CONVERT(x'${hex}' USING utf8mb4)`,
@@ -207,13 +208,13 @@ const SQLITE_COLUMNS = `SELECT 'foreign key' AS type, own.name FROM sqlite_maste
   UNION SELECT 'generated column', own.name FROM sqlite_master AS own, pragma_table_xinfo(own.name) WHERE own.type = 'table' AND hidden > 1`;
 
 /** `quote` keeps the type of each value, and the bytes that JSON cannot hold. */
-async function sqliteRows(query: Query, table: string): Promise<readonly string[]> {
+async function sqliteRows(query: SelectRows, table: string): Promise<readonly string[]> {
   const columns = await query(`SELECT name FROM pragma_table_info(${sqliteDialect.text(hexOf(table))})`);
   const quoted = columns.map(({ name }, nth) => `hex(quote(${identifier(name)})) AS c${nth}`);
   return rowsOf(query, `SELECT ${quoted.join(', ')} FROM ${identifier(table)}`);
 }
 
-export const sqliteDialect: Dialect = {
+export const sqliteDialect: SourceDialect = {
   textType: 'text',
   bytesType: 'blob',
   text: (hex) => `CAST(x'${hex}' AS text)`,

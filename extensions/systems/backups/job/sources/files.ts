@@ -10,9 +10,9 @@ import { makeFolders } from '../../../../../adapters/folders.ts';
 import { messageOf } from '../../../../../fixtures/errors.ts';
 import { durations } from '../../../../host/durations.ts';
 import { within } from '../../../history/run.ts';
-import type { Change, DataSort } from '../../data.ts';
+import type { DataSort, SourceChange } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
-import { type Call, CallGate } from '../calls/gate.ts';
+import { CallGate, type HeldCall } from '../calls/gate.ts';
 import { openedBy, openingCalls, readingCalls } from '../calls/operations.ts';
 import { JobError } from '../errors.ts';
 import { command } from '../fence/kernelFolders.ts';
@@ -65,7 +65,7 @@ export class FileSource implements JobSource {
     this.faults = ['unreadable', 'missing', 'changing', ...(this.#versions.isFile ? [] : ofFolders)];
   }
 
-  change(changes: readonly Change[]): boolean {
+  change(changes: readonly SourceChange[]): boolean {
     if (!this.#versions.isFile) this.#varied.change(changes);
     return this.#varied.isVaried;
   }
@@ -178,7 +178,7 @@ export class FileSource implements JobSource {
   }
 
   /** Changes the source once the job has read a part of what changes, and is about to read more of it. */
-  async #beforeRead(call: Call): Promise<undefined> {
+  async #beforeRead(call: HeldCall): Promise<undefined> {
     const { isFile } = this.#versions;
     const file = isFile ? call.fileOf(0) : openedBy(call).path;
     const changing = isFile ? [this.#shownPath] : Object.values(names).map((name) => join(this.#shownPath, name));

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { retry } from '../../../../host/processes/attempts.ts';
 import { mysqlClient } from '../../../clients/mysql.ts';
 import {
-  type Login,
+  type JobLogin,
   SERVER,
   type ServerHost,
   type StartServer,
@@ -36,7 +36,7 @@ const settings = [
   '--loose-mysqlx=0',
 ];
 
-function variablesFor({ database, user, password }: Login): Variables {
+function variablesFor({ database, user, password }: JobLogin): Variables {
   const host = '127.0.0.1';
   const port = `${PORT}`;
   const account = [user, password].map(encodeURIComponent).join(':');
@@ -69,7 +69,7 @@ async function install(host: ServerHost): Promise<readonly string[]> {
 
 /** Starts a server on which root and the job's user have the same password. */
 export const startMysql: StartServer = async (host, given) => {
-  const login: Login = {
+  const login: JobLogin = {
     database: given.MYSQL_DATABASE ?? 'app',
     user: given.MYSQL_USER ?? 'root',
     password: given.MYSQL_PASSWORD ?? given.MYSQL_PWD ?? given.MYSQL_ROOT_PASSWORD ?? USUAL_PASSWORD,

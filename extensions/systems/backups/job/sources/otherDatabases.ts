@@ -3,7 +3,7 @@
  * save them. But one that saves some is meant to save the whole server, and must not lose others for their names.
  */
 
-import type { Query } from './dialect.ts';
+import type { SelectRows } from './dialect.ts';
 import type { Difference } from './differences.ts';
 
 /** What a server does with any of its databases. */
@@ -13,7 +13,7 @@ export interface Databases {
   create(name: string): Promise<unknown>;
   /** Does nothing if there is no such database. */
   drop(name: string): Promise<unknown>;
-  use<Result>(name: string, work: (query: Query) => Promise<Result>): Promise<Result>;
+  use<Result>(name: string, work: (query: SelectRows) => Promise<Result>): Promise<Result>;
 }
 
 /** One for each server. */

@@ -9,7 +9,7 @@ import { retry } from '../../../../host/processes/attempts.ts';
 import { postgresClient } from '../../../clients/postgres.ts';
 import {
   type DatabaseServer,
-  type Login,
+  type JobLogin,
   releaseFolders,
   SERVER,
   type StartServer,
@@ -17,14 +17,14 @@ import {
   USUAL_PASSWORD,
   withClient,
 } from './databaseServer.ts';
-import { identifier, postgresDialect, type Query, USER_SCHEMAS } from './dialect.ts';
+import { identifier, postgresDialect, type SelectRows, USER_SCHEMAS } from './dialect.ts';
 import type { Variables } from './source.ts';
 
 const PORT = 5432;
 const SOCKET = `.s.PGSQL.${PORT}`;
 const settings = ['listen_addresses=', 'fsync=off', 'autovacuum=off', 'shared_buffers=16MB', 'jit=off'];
 
-function variablesFor({ database, user, password }: Login): Variables {
+function variablesFor({ database, user, password }: JobLogin): Variables {
   const host = '127.0.0.1';
   const port = `${PORT}`;
   return {
@@ -43,7 +43,7 @@ function variablesFor({ database, user, password }: Login): Variables {
   };
 }
 
-async function dropSchemas(query: Query): Promise<void> {
+async function dropSchemas(query: SelectRows): Promise<void> {
   const schemas = await query(`SELECT nspname FROM pg_namespace WHERE ${USER_SCHEMAS}`);
   const drops = schemas.map(({ nspname }) => `DROP SCHEMA ${identifier(nspname)} CASCADE`);
   await query([...drops, 'CREATE SCHEMA public'].join('; '));
@@ -51,7 +51,7 @@ async function dropSchemas(query: Query): Promise<void> {
 
 /** Starts a server that trusts every connection. */
 export const startPostgres: StartServer = async (host, given) => {
-  const login: Login = {
+  const login: JobLogin = {
     database: given.PGDATABASE ?? given.POSTGRES_DB ?? given.POSTGRES_DATABASE ?? 'app',
     user: given.PGUSER ?? given.POSTGRES_USER ?? 'postgres',
     password: given.PGPASSWORD ?? given.POSTGRES_PASSWORD ?? USUAL_PASSWORD,

@@ -3,7 +3,7 @@
  * the data, gives it faults and compares restores with it. `files.ts`, `database.ts` and `sqlite.ts` implement it.
  */
 
-import type { Change } from '../../data.ts';
+import type { SourceChange } from '../../data.ts';
 import type { ComparedSnapshot, SourceFault } from '../../driver.ts';
 
 /** Environment variables. */
@@ -26,7 +26,7 @@ export interface JobSource {
   /** False if the job has certainly not read the data so far. */
   readonly mayHaveBeenRead: boolean;
   /** Has the next version, and those after it, differ by these changes. Says whether it has more than its plain data. */
-  change(changes: readonly Change[]): boolean;
+  change(changes: readonly SourceChange[]): boolean;
   /** Destroys the data, as the loss of its machine does. */
   lose(): Promise<void>;
   /** Makes the source hold a version, with a fault that lasts for one run. */

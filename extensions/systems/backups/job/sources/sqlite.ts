@@ -10,15 +10,15 @@ import { durations } from '../../../../host/durations.ts';
 import { retry } from '../../../../host/processes/attempts.ts';
 import type { Processes } from '../../../../host/processes/processes.ts';
 import { within } from '../../../history/run.ts';
-import type { Change } from '../../data.ts';
+import type { SourceChange } from '../../data.ts';
 import type { SourceFault } from '../../driver.ts';
-import { type Call, CallGate } from '../calls/gate.ts';
+import { CallGate, type HeldCall } from '../calls/gate.ts';
 import { readingCalls } from '../calls/operations.ts';
 import { entryAt } from '../fence/layout.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import { type LoadedJob, pathRoles } from '../file.ts';
 import { serverProgram } from './databaseServer.ts';
-import { identifier, type Query, sqliteDialect } from './dialect.ts';
+import { identifier, type SelectRows, sqliteDialect } from './dialect.ts';
 import type { Comparison, JobSource, Variables } from './source.ts';
 import { type Database, Tables } from './tables.ts';
 import { filesIn } from './versions.ts';
@@ -61,7 +61,7 @@ export class SqliteSource implements JobSource {
     this.variables = { SOURCE: this.#shownPath };
   }
 
-  change(changes: readonly Change[]): boolean {
+  change(changes: readonly SourceChange[]): boolean {
     this.#tables.varied.change(changes);
     return this.#tables.varied.isVaried;
   }
@@ -144,7 +144,7 @@ export class SqliteSource implements JobSource {
   }
 
   /** Changes the rows and moves the log into the main file, when the job has read a part of the database. */
-  async #beforeRead(call: Call): Promise<undefined> {
+  async #beforeRead(call: HeldCall): Promise<undefined> {
     const file = call.fileOf(0);
     if (this.hasFaultStruck || ![this.#shownPath, `${this.#shownPath}-wal`].includes(file)) return;
     this.#reads += 1;
@@ -165,7 +165,7 @@ export class SqliteSource implements JobSource {
   }
 
   /** The rows of the last statement that selects any. */
-  async #query(path: string, statement: string): ReturnType<Query> {
+  async #query(path: string, statement: string): ReturnType<SelectRows> {
     const script = join(this.place.folder('sample'), `${this.#scripts++}.sql`);
     writeFileSync(script, `.mode json\n${statement};\n`);
     const output = await this.#run(path, script).finally(() => rmSync(script));

@@ -11,7 +11,7 @@ import { counted } from '../../../../../model/util/words.ts';
 import type { DataSort } from '../../data.ts';
 import type { Workplace } from '../fence/workplace.ts';
 import type { LoadedJob } from '../file.ts';
-import type { Dialect, Query } from './dialect.ts';
+import type { SelectRows, SourceDialect } from './dialect.ts';
 import { comparisonWith, type Difference, excusedSorts } from './differences.ts';
 import { sampleError, sampleStatements } from './sample.ts';
 import { type Comparison, GROWTH_BYTES } from './source.ts';
@@ -25,7 +25,7 @@ const AMENDED = '+';
 /** A database, as the kit fills and reads it. */
 export interface Database {
   /** Runs statements in it. No connection stays, since a restore may drop the database. */
-  use<Result>(work: (query: Query) => Promise<Result>): Promise<Result>;
+  use<Result>(work: (query: SelectRows) => Promise<Result>): Promise<Result>;
   /** Runs a file of statements by the database's own client, which alone knows all that a dump may contain. */
   load(file: string): Promise<unknown>;
 }
@@ -55,7 +55,7 @@ export class Tables {
   constructor(
     private readonly loaded: LoadedJob,
     place: Workplace,
-    private readonly dialect: Dialect,
+    private readonly dialect: SourceDialect,
   ) {
     const { sample, sourceMegabytes } = loaded.job;
     this.names = sample === undefined ? ['accounts', 'orders'] : ['tabletproof_accounts', 'tabletproof_orders'];

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { chmodSync, lutimesSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { makeFolders } from '../../../../../adapters/folders.ts';
-import { type Change, type DataSort, LARGE_BYTES } from '../../data.ts';
+import { type DataSort, LARGE_BYTES, type SourceChange } from '../../data.ts';
 import { DAY_MS } from '../clock.ts';
 import { entryAt } from '../fence/layout.ts';
 import { isWithin, pathsIn } from '../fence/mirror.ts';
@@ -63,7 +63,7 @@ export class VariedFiles {
   isVaried = false;
 
   /** Changes the next version. */
-  change(changes: readonly Change[]): void {
+  change(changes: readonly SourceChange[]): void {
     const before = this.#tree;
     const tree = new Map(before);
     for (const change of changes) this.#apply(change, tree);
@@ -108,7 +108,7 @@ export class VariedFiles {
     ];
   }
 
-  #apply(change: Change, tree: Map<string, Entry>): void {
+  #apply(change: SourceChange, tree: Map<string, Entry>): void {
     if (change.is === 'sample') {
       const fitting = [...this.sample].filter(([path]) => isFree(tree, path));
       for (const [path, entry] of fitting) tree.set(path, entry);
@@ -135,7 +135,7 @@ export class VariedFiles {
     }
   }
 
-  #alter(change: Change & { path: string }, file: Entry & { is: 'file' }, tree: Map<string, Entry>): void {
+  #alter(change: SourceChange & { path: string }, file: Entry & { is: 'file' }, tree: Map<string, Entry>): void {
     if (change.is === 'edit') tree.set(change.path, { ...file, content: this.#noise(file.content.length) });
     if (change.is === 'delete') tree.delete(change.path);
     if (change.is === 'rename' && isFree(tree, change.to)) tree.set(change.to, file).delete(change.path);

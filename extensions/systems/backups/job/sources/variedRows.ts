@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import { surplus } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
 import { clip } from '../../../../../reports/text.ts';
-import type { Change, DatabaseObject, DataSort } from '../../data.ts';
-import type { Dialect, Item, Query } from './dialect.ts';
+import type { DatabaseObject, DataSort, SourceChange } from '../../data.ts';
+import type { Item, SelectRows, SourceDialect } from './dialect.ts';
 import type { Difference } from './differences.ts';
 
 /** Each sort of value has a table of its own, so that a difference tells what the job loses. */
@@ -64,12 +64,12 @@ export class VariedRows {
 
   /** @param plain the tables that are compared elsewhere. */
   constructor(
-    private readonly dialect: Dialect,
+    private readonly dialect: SourceDialect,
     private readonly plain: readonly string[],
   ) {}
 
   /** Changes the next version. */
-  change(changes: readonly Change[]): void {
+  change(changes: readonly SourceChange[]): void {
     const { dialect } = this;
     const insert = (table: string, ...literals: readonly string[]) =>
       this.#values.set(table, [...(this.#values.get(table) ?? []), ...literals]);
@@ -110,7 +110,7 @@ export class VariedRows {
   }
 
   /** Notes what the database holds as a version, and gives the number of things beside the plain tables. */
-  async remember(version: number, query: Query): Promise<number> {
+  async remember(version: number, query: SelectRows): Promise<number> {
     const items = this.isVaried ? await this.#items(query) : [];
     // A table that was just filled by one statement gives its rows in that order.
     const remembered = items.map((item) => ({ ...item, texts: [...(this.#texts.get(item.name) ?? [])] }));
@@ -124,12 +124,12 @@ export class VariedRows {
   }
 
   /** How the database differs from a version. What that has not had may be the tool's own, and does not count. */
-  async differences(version: number, query: Query): Promise<readonly Difference[]> {
+  async differences(version: number, query: SelectRows): Promise<readonly Difference[]> {
     return differencesFrom(this.#versions.get(version) ?? [], await this.#items(query));
   }
 
   /** Rows are kept as hashes, since a sample may be large. */
-  async #items(query: Query): Promise<readonly Item[]> {
+  async #items(query: SelectRows): Promise<readonly Item[]> {
     const isPlain = ({ name }: Item): boolean => this.plain.some((table) => [table, `${table}_pkey`].includes(name));
     const hashOf = (row: string): string => createHash('sha256').update(row).digest('base64');
     const items = (await this.dialect.items(query)).filter((item) => !isPlain(item));

@@ -20,7 +20,7 @@ import type { JobFile } from '../file.ts';
 import type { Variables } from '../sources/source.ts';
 import { JobBucket, startStore } from './bucket.ts';
 import { Neighbours } from './neighbours.ts';
-import { compressedSize, type JobStore, type Launch, LEAST_BACKUP_BYTES, type StoreChanges } from './store.ts';
+import { compressedSize, type JobStore, LEAST_BACKUP_BYTES, type PrefixedRun, type StoreChanges } from './store.ts';
 
 /** The variables by which the AWS CLI and SDKs, OpenSSL, Go, curl, Python and Node.js learn whom to trust. */
 const trustVariables = [
@@ -110,7 +110,7 @@ export class BucketStore implements JobStore {
     await this.bucket.divertedTo(await this.startAnother(), work);
   }
 
-  async backUp(launch: Launch<unknown>): Promise<void> {
+  async backUp(launch: PrefixedRun<unknown>): Promise<void> {
     this.bucket.runs += 1;
     try {
       await launch([]);
@@ -119,7 +119,7 @@ export class BucketStore implements JobStore {
     }
   }
 
-  async watchReads(launch: Launch<unknown>, read: string[]): Promise<void> {
+  async watchReads(launch: PrefixedRun<unknown>, read: string[]): Promise<void> {
     this.#read = read;
     await launch([]).finally(() => {
       this.#read = [];

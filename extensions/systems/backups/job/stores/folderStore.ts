@@ -8,7 +8,7 @@ import { basename, join, relative } from 'node:path';
 import { straceObstacle } from '../../../../host/fileSystem/index.ts';
 import { Denials } from '../../denials.ts';
 import type { Interceptor, JobRequest, Served } from '../../driver.ts';
-import { type Call, type CallAnswer, CallGate } from '../calls/gate.ts';
+import { type CallAnswer, CallGate, type HeldCall } from '../calls/gate.ts';
 import { changingCalls, type FileOperation, openedBy, openingCalls, operationOf } from '../calls/operations.ts';
 import { errorNumbers } from '../calls/relay.ts';
 import type { JobClock } from '../clock.ts';
@@ -20,7 +20,7 @@ import type { Variables } from '../sources/source.ts';
 import { filesIn } from '../sources/versions.ts';
 import { FolderTree } from './folderTree.ts';
 import { PowerCuts } from './powerCuts.ts';
-import { compressedSize, type JobStore, type Launch, LEAST_BACKUP_BYTES, type StoreChanges } from './store.ts';
+import { compressedSize, type JobStore, LEAST_BACKUP_BYTES, type PrefixedRun, type StoreChanges } from './store.ts';
 
 /** The suffixes that `mktemp` and rsync give temporary files. They would make each run's operations look new. */
 export const RANDOM_SUFFIX =
@@ -111,7 +111,7 @@ export class FolderStore implements JobStore {
     });
   }
 
-  async backUp(launch: Launch<unknown>): Promise<void> {
+  async backUp(launch: PrefixedRun<unknown>): Promise<void> {
     this.#dateNewFiles();
     this.#runsUnderWay += 1;
     try {
@@ -122,7 +122,7 @@ export class FolderStore implements JobStore {
     }
   }
 
-  async watchReads(launch: Launch<unknown>, read: string[]): Promise<void> {
+  async watchReads(launch: PrefixedRun<unknown>, read: string[]): Promise<void> {
     this.#read = read;
     await launch(this.#readsGate.words).finally(() => {
       this.#read = [];
@@ -151,13 +151,13 @@ export class FolderStore implements JobStore {
     return path !== undefined && isWithin(path, this.#shownPath) ? relative(this.#shownPath, path) : undefined;
   }
 
-  #beforeOpen(call: Call): CallAnswer {
+  #beforeOpen(call: HeldCall): CallAnswer {
     const { path, links } = openedBy(call);
     this.#read.push(...[path, ...links].flatMap((each) => this.#nameOf(each) ?? []));
     return undefined;
   }
 
-  #beforeChange(call: Call): CallAnswer | Promise<CallAnswer> {
+  #beforeChange(call: HeldCall): CallAnswer | Promise<CallAnswer> {
     const exists = (path: string): boolean => entryAt(join(this.#tree.path, this.#nameOf(path) ?? '')) !== undefined;
     const operation = operationOf(call, exists);
     if (operation === undefined || (this.#nameOf(operation.path) ?? this.#nameOf(operation.from)) === undefined) return;

@@ -24,7 +24,7 @@ export function compressedSize(content: Buffer): number {
 }
 
 /** Runs a command with these words before it. */
-export type Launch<Result> = (words: readonly string[]) => Promise<Result>;
+export type PrefixedRun<Result> = (words: readonly string[]) => Promise<Result>;
 
 /** Where a job keeps its backups: a bucket or a folder. */
 export interface JobStore {
@@ -47,9 +47,9 @@ export interface JobStore {
   /** Called at each request of a run. */
   onRequest: () => void;
   /** Makes a backup. Faults are for backups only, and not for the commands by which the kit looks. */
-  backUp(launch: Launch<unknown>): Promise<void>;
+  backUp(launch: PrefixedRun<unknown>): Promise<void>;
   /** Runs a restore, and adds to `read` the prefixes of all the keys or files that it reads or lists. */
-  watchReads(launch: Launch<unknown>, read: string[]): Promise<void>;
+  watchReads(launch: PrefixedRun<unknown>, read: string[]): Promise<void>;
   /** Lets the job see an empty store for the time of some work. What it stores there is thrown away. */
   whileEmpty(work: () => Promise<unknown>): Promise<void>;
   /** What has happened since the last call. */

@@ -16,7 +16,7 @@ import { ceilingMs, type LossBound } from '../../state/worstLoss.ts';
 export type Cell = Omit<Cost<CostProof>, 'column'>;
 
 /** The cells of one row. */
-export interface Row {
+export interface RowCells {
   readonly lost: Cell;
   readonly stalled: Cell;
   readonly back: Cell;
@@ -49,7 +49,7 @@ export function cell(text: string, harm: number, ...lines: readonly number[]): C
 }
 
 /** The costs of a row, the gravest column first. */
-export function costsOf({ lost, stalled, back }: Row): readonly Cost<CostProof>[] {
+export function costsOf({ lost, stalled, back }: RowCells): readonly Cost<CostProof>[] {
   return [
     { column: columns.lost, ...lost },
     { column: columns.stalled, ...stalled },

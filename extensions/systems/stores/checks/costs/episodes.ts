@@ -13,7 +13,7 @@ import type { Restarts } from '../../driver/restarts.ts';
 import { faults } from '../../faults/index.ts';
 import { beginsFault, Losses, NEXT_ROUND } from '../../state/losses.ts';
 import { Outages } from '../../state/outages.ts';
-import { type Milestone, Progress } from '../../state/progress.ts';
+import { type Milestone, ProcedureProgress } from '../../state/progress.ts';
 import { Reaction } from '../../state/reaction.ts';
 import { Rounds } from '../../state/rounds.ts';
 import type { Moment } from '../../state/stalls.ts';
@@ -92,7 +92,7 @@ export class Episodes implements View {
   readonly #outages: Outages;
   readonly #hits: Hits;
   readonly #losses: Losses;
-  readonly #progress: Progress;
+  readonly #progress: ProcedureProgress;
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
 
@@ -100,7 +100,7 @@ export class Episodes implements View {
     this.#outages = context.view(Outages);
     this.#hits = context.view(Hits);
     this.#losses = context.view(Losses);
-    this.#progress = context.view(Progress);
+    this.#progress = context.view(ProcedureProgress);
     this.#reaction = context.view(Reaction);
     this.#rounds = context.view(Rounds);
   }

@@ -10,7 +10,7 @@ import { EMPTY_DISK, type EmptiedLeader } from '../../state/emptiedLeader.ts';
 import { isWithinBudget } from '../../state/losses.ts';
 import { isLeaderless } from '../../state/quorum.ts';
 import type { WithoutLeader } from '../../state/survivors.ts';
-import { cell, costsOf, harms, type Row, UNBOUNDED } from './cells.ts';
+import { cell, costsOf, harms, type RowCells, UNBOUNDED } from './cells.ts';
 
 /** The row of a store with one node. */
 export const LOST_DISK = { id: 'only-disk', happened: 'the disk was lost for good' };
@@ -38,9 +38,9 @@ export function tellLostDisk(driver: Store, context: CheckContext, line: number)
   }
 }
 
-function costOfEmptiedLeader({ leader, hasReturned, ids, copies, watchedMs }: EmptiedLeader, line: number): Row {
+function costOfEmptiedLeader({ leader, hasReturned, ids, copies, watchedMs }: EmptiedLeader, line: number): RowCells {
   const unknown = cell('unknown', harms.unknown, line);
-  const unseen = (reason: string): Row => ({
+  const unseen = (reason: string): RowCells => ({
     lost: cell(`unknown: ${reason}`, harms.unknown, line),
     stalled: unknown,
     back: unknown,

@@ -6,7 +6,7 @@ import { asReplicated, asSharded } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
 import { CatchUps } from '../../state/catchUps.ts';
 import { Data } from '../../state/data.ts';
-import { type Copy, someOf, type Write } from '../../state/dataset.ts';
+import { type Readout, someOf, type Write } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { isLazy } from '../../state/quorum.ts';
 import { type Moment, Stalls } from '../../state/stalls.ts';
@@ -30,7 +30,7 @@ interface Progress {
 }
 
 /** How the kit's wait for the cluster has ended. */
-export type Ending = 'level' | 'late' | 'no service' | 'cut short';
+export type WaitOutcome = 'level' | 'late' | 'no service' | 'cut short';
 
 /** A procedure without a fault has no end of its own, so its time counts from its beginning. */
 function endOf(episode: Episode | undefined): Moment | undefined {
@@ -43,10 +43,10 @@ function recoveryFrom(episode: Episode | undefined): Moment | undefined {
 }
 
 /** Follows the reads after the faults, so that the time ends at the first complete one, and not with the kit's checks. */
-export class Recovery {
+export class RecoveryTimer {
   /** The end of the faults from which these count. */
   #ended: Moment | undefined;
-  #readers = new Map<Copy, Progress>();
+  #readers = new Map<Readout, Progress>();
   /** The latest time at which something was certainly still amiss. */
   #amissMs = 0;
   /** When the store first took a write, or had all values, after that. */
@@ -91,7 +91,7 @@ export class Recovery {
    * The cell for the episodes since the cluster last came to rest.
    * @param hasLost whether the scenario has lost writes, for which the kit has then waited in vain.
    */
-  cellOf(episodes: readonly Episode[], ending: Ending, now: Moment, hasLost: boolean): Cell {
+  cellOf(episodes: readonly Episode[], ending: WaitOutcome, now: Moment, hasLost: boolean): Cell {
     const last = episodes.at(-1);
     const ended = recoveryFrom(last);
     if (last === undefined || ended === undefined) return cell('unknown', harms.unknown, now.line);
@@ -135,7 +135,7 @@ export class Recovery {
     return this.#readers.has(this.#data.ids.copy(node));
   }
 
-  #read(copy: Copy, ended: Moment, askedMs: number, now: Moment): void {
+  #read(copy: Readout, ended: Moment, askedMs: number, now: Moment): void {
     const former = this.#readers.get(copy);
     // A list of ids that has only grown can lack no further one, which saves a long load from checking all at each read.
     const hasOnlyGrown = former !== undefined && copy.dataset === this.#data.ids && copy.shrunk <= former.line;

@@ -22,15 +22,15 @@ import { Rounds } from '../../state/rounds.ts';
 import { type Moment, type Stall, Stalls } from '../../state/stalls.ts';
 import { Survivors } from '../../state/survivors.ts';
 import type { LossBound } from '../../state/worstLoss.ts';
-import { type Cell, cell, costsOf, harms, lossCell, type Row, stallCell, UNBOUNDED } from './cells.ts';
+import { type Cell, cell, costsOf, harms, lossCell, type RowCells, stallCell, UNBOUNDED } from './cells.ts';
 import { type Episode, Episodes } from './episodes.ts';
 import { beyondBudgetOfLeader, beyondBudgetOfOneNode, tellEmptiedLeader, tellLostDisk } from './lostDisk.ts';
 import { LostWrites } from './lostWrites.ts';
-import { type Ending, Recovery } from './recovery.ts';
+import { RecoveryTimer, type WaitOutcome } from './recovery.ts';
 import { StallBudget } from './stallBudget.ts';
 
 /** One occurrence of a row. Which bound its loss is may depend on later rounds, so it is worded when the scenario ends. */
-interface Occurrence extends Omit<Row, 'lost'> {
+interface Occurrence extends Omit<RowCells, 'lost'> {
   readonly row: RowName;
   readonly fault: string | undefined;
   /** Undefined if nothing could be read. */
@@ -39,7 +39,7 @@ interface Occurrence extends Omit<Row, 'lost'> {
   readonly bound: LossBound | undefined;
   /** Whether its scenario is there to fill this row. */
   readonly isOwn: boolean;
-  readonly ending: Ending;
+  readonly ending: WaitOutcome;
   readonly lines: readonly number[];
 }
 
@@ -80,7 +80,7 @@ class Table {
   readonly #rounds: Rounds;
   readonly #survivors: Survivors;
   readonly #lost: LostWrites;
-  readonly #recovery: Recovery;
+  readonly #recovery: RecoveryTimer;
   readonly #budget: StallBudget;
 
   constructor(
@@ -96,7 +96,7 @@ class Table {
     this.#rounds = context.view(Rounds);
     this.#survivors = context.view(Survivors);
     this.#lost = new LostWrites(driver, context);
-    this.#recovery = new Recovery(driver, context);
+    this.#recovery = new RecoveryTimer(driver, context);
     this.#budget = new StallBudget(driver, context);
   }
 
@@ -162,7 +162,7 @@ class Table {
   }
 
   /** Makes an occurrence of the episodes since the last one. */
-  #close(ending: Ending, losses: readonly Loss[] | undefined, now: Moment): void {
+  #close(ending: WaitOutcome, losses: readonly Loss[] | undefined, now: Moment): void {
     const episodes = this.#episodes.all;
     const [first] = episodes;
     const { row } = this.#episodes;
@@ -198,7 +198,7 @@ class Table {
   }
 
   /** Each stall is judged, and put down to the first episode that had not ended when it began. */
-  #stallCell(stalls: readonly Stall[], ending: Ending, title: string | undefined): Cell | undefined {
+  #stallCell(stalls: readonly Stall[], ending: WaitOutcome, title: string | undefined): Cell | undefined {
     const episodes = this.#episodes.all;
     const cells = stalls.flatMap((stall) => {
       const begun = episodes.filter(({ began }) => began.line < stall.to.line);

@@ -25,7 +25,7 @@ import {
 import { situations } from '../../goals/situations.ts';
 import { lostIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
-import { type Copy, type Dataset, nameOf, someOf } from '../../state/dataset.ts';
+import { type Dataset, nameOf, type Readout, someOf } from '../../state/dataset.ts';
 import { Outages } from '../../state/outages.ts';
 import { cannotRefill, isDynamic, isLazy, toleratedOutages } from '../../state/quorum.ts';
 import { Rounds } from '../../state/rounds.ts';
@@ -60,7 +60,7 @@ class Convergence {
   }
 
   /** A node that has the newest write but lacks an older one is not catching up: it has lost that one, or will never get it. */
-  #behind(copy: Copy, wait: Wait): readonly Violation[] {
+  #behind(copy: Readout, wait: Wait): readonly Violation[] {
     const [data, { node, dataset }, waited] = [this.#data, copy, `(waited ${seconds(wait.ms)})`];
     const property = this.replaced.has(node) && this.context.isChecked('SC-11') ? 'SC-11' : 'SC-24';
     const late = { property, kind: 'node does not catch up', isLate: true };
@@ -87,7 +87,7 @@ class Convergence {
   }
 
   /** A node may get the name of a write before its bytes, so they are missing for good only when the wait has ended. */
-  #withOtherBytes(copy: Copy, wait: Wait, property: string): readonly Violation[] {
+  #withOtherBytes(copy: Readout, wait: Wait, property: string): readonly Violation[] {
     const { node, held } = copy;
     const failing = this.#data.fetchesFrom(node).failing(wait.since);
     const lostToAll = new Set(this.#data.fetches.failing(wait.since).map(({ write }) => write));
@@ -118,7 +118,7 @@ class Convergence {
    * A scenario that has lost writes does not give the nodes all their time, if it fills a row of the table or runs under
    * `--bail`. A node that has fallen silent since its last answer may have changed.
    */
-  #isFinal(copies: readonly Copy[], wait: Wait): boolean {
+  #isFinal(copies: readonly Readout[], wait: Wait): boolean {
     const hasLost = (this.#rounds.isUnderWay && this.#rounds.hasLost) || this.#data.gap !== undefined;
     const wasCutShort = hasLost && !wait.isLate;
     const freshMs = durations.waits.freshReadMs(this.context.header.settleMs);

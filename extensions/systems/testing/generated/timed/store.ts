@@ -3,7 +3,7 @@
 import type { Link } from '../../../history/events.ts';
 import type { Answer, MachineFaults, Replicated, Store } from '../../../stores/driver/store.ts';
 import { pause } from '../../memoryCluster.ts';
-import { Account, type AccountedStore, type Insight } from '../account.ts';
+import { type AccountedStore, type Insight, TrueAccount } from '../account.ts';
 import { settleMsOf, type TimedDesign } from './design.ts';
 import { continues, idsIn, type Machines, Shard } from './shard.ts';
 
@@ -17,7 +17,7 @@ const PROOF = 'it took effect';
 
 class TimedStore implements Machines, Insight {
   readonly nodes: readonly string[];
-  readonly account: Account;
+  readonly account: TrueAccount;
   readonly #shards: readonly Shard[];
   readonly #down = new Set<string>();
   readonly #frozen = new Set<string>();
@@ -40,7 +40,7 @@ class TimedStore implements Machines, Insight {
       const leader = this.nodes[(firstLeader + nth) % size] ?? '';
       return new Shard(design, this, leader, isReplicated ? this.nodes.filter((node) => node !== leader) : []);
     });
-    this.account = new Account(this);
+    this.account = new TrueAccount(this);
     if (shipMs > 0) this.#shipAfter((1 - phase) * shipMs);
     for (const node of this.nodes) this.#saveAfter((1 - phase) * saveMs, node);
   }
