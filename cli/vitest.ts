@@ -8,7 +8,7 @@ import { tuneCompiler, tuneForShortRun } from './compiling.ts';
 import { runCampaign } from './runCampaign.ts';
 
 export { type ComparisonSettings, comparison } from '../extensions/compare/vitest/comparison.ts';
-export type { ConformanceOptions, ConformanceSettings } from '../reports/vitest/options.ts';
+export type { ConformanceSettings } from '../reports/vitest/options.ts';
 
 /**
  * Declares one test for each property that a system must have. They share one campaign, which runs when the first of them does and is

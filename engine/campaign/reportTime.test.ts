@@ -37,6 +37,6 @@ test('scenarios and shrinking leave the time that the report of their findings n
     reportMs: (findings) => 150 * findings,
   });
   expect(counterexamples.map(({ shrinkExecutions }) => shrinkExecutions > 0)).toEqual([true, true]);
-  expect(nowMs).toBeGreaterThanOrEqual(300);
-  expect(nowMs).toBeLessThan(330);
+  // Two reports take 300 of the 600 ms. The search ends between two scenarios, so it may miss that moment a little.
+  expect(Math.abs(nowMs - 300)).toBeLessThan(30);
 });

@@ -8,7 +8,7 @@ import type { Fault, FaultKind } from './faults.ts';
 import { switches, switchKinds } from './switches.ts';
 
 /**
- * Every command that a scenario may hold by the default profile, in the order in which it was released. Those of later editions are
+ * Every command that a scenario may hold by the default profile. Those of later editions are
  * `laterKinds`, and those of stepped frontends `denseKinds`.
  */
 export const commandKinds: readonly CommandKind[] = [

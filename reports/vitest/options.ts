@@ -58,11 +58,6 @@ export interface ConformanceSettings {
   readonly out?: string;
 }
 
-/** The same for a function `adapter` that takes no profile, so that a program may call it without one. */
-export interface ConformanceOptions extends ConformanceSettings {
-  readonly adapter?: Adapter | (() => Adapter | Promise<Adapter>);
-}
-
 /**
  * Makes sure that the reference is not judged in the place of a system that the options name in a wrong way.
  *

@@ -8,7 +8,7 @@ const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript
 const options = '--ignoreConfig --module nodenext --target es2023 --strict --types node'.split(' ');
 
 /** A user's project in an empty folder, with today's package and a copy of `samples`, a folder of `fixtures/released`. */
-export function projectIn(folder: string, samples = '.') {
+export function projectIn(folder: string, samples: string) {
   const modules = join(folder, 'node_modules');
   mkdirSync(modules);
   symlinkSync(root, join(modules, 'tabletproof'));
