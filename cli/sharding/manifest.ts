@@ -23,14 +23,15 @@ const digest = createHash('sha256').update(properties.map(({ id }) => id).join()
 export const thisKit = `${version}+${digest.digest('hex').slice(0, 8)}`;
 
 /**
- * Released kits whose shards and checkpoints this one can finish. They have the same laws, so they number their jobs alike, and this one
- * still has all their properties. `tools/released/parts.long.test.ts` fails when that is no longer so.
+ * Earlier versions whose shards and checkpoints this one can finish. All their builds have the same laws, so they number
+ * their jobs alike, and this one still has all their properties. `tools/released/parts.long.test.ts` fails when that is
+ * no longer so.
  */
-const releasedKits: readonly string[] = ['0.1.0+1a732bd4', '0.1.0+d7b01ff7', '0.1.0+c755f54f'];
+const earlierVersions: readonly string[] = ['0.1.0'];
 
 /** The kit that some work must be of, given the one that it names: this one, or a released one. */
 export function expectedKit({ kit }: Manifest): string {
-  return releasedKits.includes(kit) ? kit : thisKit;
+  return earlierVersions.some((earlier) => kit.startsWith(`${earlier}+`)) ? kit : thisKit;
 }
 
 /**
