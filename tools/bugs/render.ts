@@ -74,7 +74,7 @@ On a real cluster, the harm is measured by what clients see about a minute after
 const limits = `## Limits
 
 - The [harm](../triage.md#harm) in the tables is the harm that the bug's fixture does. With one more fault, the same bug can do worse harm.
-- The harm of a backend's bug was not measured by waiting 20 minutes. A language model judged it, on the assumption that no frontend repairs the replica. The bug's report says what was tried.
+- For a bug of the frontend, the kit measures the harm by letting 20 minutes pass. For a bug of a backend, a language model judged it, on the assumption that no frontend repairs the replica. The bug's report says what was tried.
 - The fixtures run with shortened intervals. The report of each bug from the simulation says whether the bug also shows with [StarRocks' default intervals](frontend.md#default-timings). Three bugs did not: the two that need a stale tablet report, and the one that needs a second database of the same name.
 - Causes, conditions and the grouping by cause and harm are model-labelled: a language model read them from the source and the runs.
 - "Without a known fix" means that no fix was found in a partial copy of StarRocks' issues and pull requests. It does not mean that nobody knew of the bug: the reports link related issues, and the cause of bug 5 was already known. Search again before you file a bug.

@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { exits } from '../../cli/exits.ts';
 import { run } from '../../cli/program.ts';
+import { properties } from '../../properties/catalog.ts';
 import { anchorsOf } from './markdown.ts';
 import { pages, root } from './pages.ts';
 
@@ -37,6 +38,16 @@ test('the README begins with how to start', () => {
 test('the README counts the bugs as their generated list does', () => {
   const [headline] = /\d+ bugs without .* lose rows/.exec(textOf('docs/starrocksManual/bugs.md')) ?? [];
   expect(textOf('README.md')).toContain(`[${headline}]`);
+});
+
+test('the README counts the properties of the model', () => {
+  expect(textOf('README.md')).toContain(`The model has ${properties.length} properties`);
+});
+
+test('the main manual has at most 55,000 words', () => {
+  const main = docs.filter(({ path }) => indexOf(path) === 'docs/README.md');
+  const words = main.flatMap(({ text }) => text.match(/\S+/g) ?? []);
+  expect(words.length).toBeLessThanOrEqual(55_000);
 });
 
 test('the index of each part links all its pages', () => {
