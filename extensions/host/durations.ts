@@ -112,6 +112,8 @@ export const durations = {
     closingMs: (startMs: number) => 3 * startMs + 1000,
     /** The longest meeting of two processes. Each of its waits may take a few times as long as the slowest start. */
     encounterMs: (settleMs: number) => 20 * settleMs,
+    /** How long the lock of a killed process may take to expire. It ends before the wait for the store, which then names the lock. */
+    staleLockMs: (settleMs: number) => 0.9 * settleMs,
     /** How often a read looks whether the writer has a pause. */
     pollMs: 10,
   },

@@ -46,6 +46,8 @@ export interface ServerOptions extends ProgramOptions {
 export interface LaunchOptions extends ProgramOptions {
   /** It runs beside another one, and its end is no crash of the node. */
   readonly mayFail?: boolean;
+  /** Asked once it has failed: whether that is no crash of the node after all. */
+  readonly isExcused?: () => boolean;
 }
 
 /** How a command is run to its end. */
@@ -131,7 +133,7 @@ export class Processes implements Resource {
       if (options.mayFail) return child;
       this.#noteLaunch(node, child);
       return child.prependListener('exit', () => {
-        if (child.exitCode !== 0) this.#noteEnd(node, child, endOf(child));
+        if (child.exitCode !== 0 && !options.isExcused?.()) this.#noteEnd(node, child, endOf(child));
         else if (this.#servers.get(node) === child) this.#servers.delete(node);
       });
     } finally {

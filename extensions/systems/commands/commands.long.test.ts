@@ -93,6 +93,18 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     expect(violations).toMatchObject([{ property: 'DU-1' }]);
   });
 
+  test.each([
+    ['expires', 4, 'the lock is held', []],
+    ['never expires', 1e9, 'the lock is held', [{ property: 'WQ-12' }]],
+    ['is not the stated cause', 4, 'bad block', [{ property: 'WQ-12' }]],
+  ])('that a killed process leaves with a lock is waited for only while that may help: it %s', async (...row) => {
+    const [, tries, error, violations] = row;
+    const refuse = `echo >>lock; [ $(wc -l <lock) -ge ${tries} ] || { echo ${error} >&2; exit 1; }`;
+    const locking = (command: string) => `if [ -e lock ]; then ${refuse}; fi; : >lock; ${command}; rm lock`;
+    const store = { write: locking(sound.write), read: locking(sound.read), settleSeconds: 5 };
+    expect((await playInFakeTime(store, write, kill)).violations).toMatchObject(violations);
+  });
+
   test('runs once for each id with $ID, and is caught if it does not sync', async () => {
     const store = { ...sound, setup: 'touch "$DATA/ids"', write: 'echo $ID >>ids', read: 'cat ids' };
     const { violations } = await play(store, toAFinding);

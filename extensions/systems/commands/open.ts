@@ -21,6 +21,7 @@ import type { Answer, Store } from '../stores/driver/store.ts';
 import { Encounter, type Side } from './encounter.ts';
 import { type StoreFile, storeFile } from './file.ts';
 import { addProof, type Library } from './proof/proof.ts';
+import { type LockKnowledge, StaleLock } from './staleLock.ts';
 import { Turns } from './turns.ts';
 
 const NODE = 'store';
@@ -42,6 +43,7 @@ class CommandNode implements CommandCalls {
   readonly settleMs: number;
   readonly #client: CommandClient;
   readonly #log: string;
+  readonly #lock: StaleLock;
   readonly #turns = new Turns();
   /** Stands for the time since the latest start. Work that has waited since an earlier one is dropped. */
   #life: { end?: string } = {};
@@ -56,10 +58,12 @@ class CommandNode implements CommandCalls {
     private readonly file: StoreFile,
     private readonly folder: string,
     private readonly processes: Processes,
+    knowledge: LockKnowledge,
   ) {
     this.settleMs = file.settleSeconds === undefined ? durations.commands.usualSettleMs : 1000 * file.settleSeconds;
     this.#client = new CommandClient(file, (command, variables) => this.#launch(command, variables), this.settleMs);
     this.#log = `${processes.folder(NODE)}.log`;
+    this.#lock = new StaleLock(this.#log, this.settleMs, knowledge);
   }
 
   /** It runs under another name than the node, so that the node's first start finds what it has made. */
@@ -77,10 +81,12 @@ class CommandNode implements CommandCalls {
   async send(id: string, value?: string): Promise<Answer> {
     const shared = this.#encounter && (await this.#encounter.send(id, value));
     if (shared !== undefined) return shared;
-    return this.#inTurn(
-      this.#turns,
-      this.#whileUp(() => this.#client.send(id, value)),
-    );
+    const write = async (): Promise<Answer> => {
+      const answer = await this.#client.send(id, value);
+      this.#lock.passed();
+      return answer;
+    };
+    return this.#inTurn(this.#turns, this.#whileUp(write));
   }
 
   async runSecondProcess(meeting: Meeting): Promise<string | undefined> {
@@ -94,6 +100,7 @@ class CommandNode implements CommandCalls {
       } finally {
         await encounter.end();
         this.#encounter = undefined;
+        this.#lock.expect();
       }
     });
   }
@@ -118,6 +125,7 @@ class CommandNode implements CommandCalls {
 
   async start(): Promise<void> {
     this.#life = {};
+    this.#lock.expect();
   }
 
   async stop(): Promise<void> {
@@ -179,11 +187,12 @@ class CommandNode implements CommandCalls {
   #launch(command: string, variables: Readonly<Record<string, string>>): Running {
     const life = this.#life;
     const env = { ...this.#variables, ...variables };
-    const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env });
+    const isLockedOut = this.#lock.watch();
+    const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env, isExcused: isLockedOut });
     const ended = once(child, 'close').then(() => {
       if (child.exitCode === 0) return undefined;
       const failure = `${endOf(child)}${life.end === undefined ? lastLines(tailOf(this.#log)) : ''}`;
-      life.end ??= `a command ${failure}`;
+      if (!isLockedOut()) life.end ??= `a command ${failure}`;
       return failure;
     });
     return { input: child.stdin, output: child.stdout, ended };
@@ -215,10 +224,11 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
   noteSecretsOfFile([file.write, file.read, setup, compact], file.env ?? {}, folder);
   // A setup may build a program in the folder, which all open systems share.
   const setups = new Turns();
+  const knowledge: LockKnowledge = { hasOutlasted: false };
   return async () => {
     noteSecretsOfCommands([file.write, file.read, setup, compact], file.env);
     const processes = new Processes({ nemesis: 'crash-points' });
-    const node = new CommandNode(file, folder, processes);
+    const node = new CommandNode(file, folder, processes, knowledge);
     if (setup !== undefined) await setups.alone(() => node.setUp(setup));
     const library: Library = {
       file,

@@ -90,7 +90,7 @@ export function checkedRun(
   }: Omit<Played['violations'][number], 'message'>) =>
     step >= 0 && step < scenario.steps.length && !isOutage && !isStandstill && !isConfirmed;
   const blamed = (violation: Played['violations'][number]): Played['violations'][number] => {
-    const blame = kind.blameFor?.(violation.property, stepsUpTo(violation.step));
+    const blame = kind.blameFor?.(violation, stepsUpTo(violation.step), offered);
     if (blame === undefined) return violation;
     return { ...violation, message: `${blame.circumstance}, ${violation.message}`, advice: blame.advice };
   };

@@ -89,10 +89,11 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   simpler?(step: S): readonly S[];
   /** One of `harshnesses`: that of the harshest fault among these steps. */
   harshnessOf?(steps: readonly S[]): number;
-  /** The words with which a violation after these steps begins, and its usual repair, if the steps tell its cause. */
+  /** The words with which a violation after these steps begins, and its usual repair, if its cause is plain. */
   blameFor?(
-    property: string,
+    violation: Pick<Violation, 'property' | 'message'>,
     steps: readonly S[],
+    driver: Driver,
   ): { readonly circumstance: string; readonly advice: string } | undefined;
   /** The steps with a milder fault or none, which may show this harm to data too. Undefined if there are none. */
   milder?(steps: readonly S[], violation: Pick<Violation, 'cause'>): readonly S[] | undefined;

@@ -7,6 +7,7 @@ import { durations } from '../../../host/durations.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import { MethodFailure, type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
+import { isLibrary } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import {
   canLoseDisk,
@@ -31,6 +32,9 @@ import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
 const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000, toWearOut: 5000 };
+
+/** A library prints all its data on each of hundreds of crash states, and a new one costs nothing. */
+const WRITES_PER_LIBRARY = 500;
 
 /** So many clients make transactions, so that a fault finds some under way. */
 const TRANSACTING = 4;
@@ -100,7 +104,9 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Each check at rest reads all data, of which a long outage leaves more than a new system costs. */
   protected get hasMuchData(): boolean {
-    return isWornOut(this.client) || (this.#hasOutlasted && this.client.data.acknowledged > WRITES.toWearOut);
+    const { acknowledged } = this.client.data;
+    if (isLibrary(this.driver)) return acknowledged > WRITES_PER_LIBRARY;
+    return isWornOut(this.client) || (this.#hasOutlasted && acknowledged > WRITES.toWearOut);
   }
 
   /** Starts the load, and lets it come up to speed. */
@@ -114,6 +120,11 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     // A store with little data may never have flushed or rotated a file.
     const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
     await this.load.advance(lacking, durations.load.warmUpMs(this.run.settleMs));
+  }
+
+  /** Gives a store that is still nearly empty the data of a load that has come up to speed. */
+  async warmUp(): Promise<void> {
+    if (this.client.data.acknowledged < WRITES.atLeast) await this.startLoad();
   }
 
   /** Lets clients write and read, as far as the faults in force allow. */

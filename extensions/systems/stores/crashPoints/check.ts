@@ -11,7 +11,7 @@ import { type CheckContext, type Checker, harshnesses, type Violation } from '..
 import { adviceFor, hasFailed } from '../../scenarios/advice.ts';
 import type { Check } from '../../scenarios/check.ts';
 import { mayLose } from '../driver/budget.ts';
-import { isLibrary } from '../driver/library.ts';
+import { FREE_THE_LOCK, isLibrary, namesLock } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import { isDeletion, someOf } from '../state/dataset.ts';
 import {
@@ -74,6 +74,7 @@ function consequenceOf({ is, node, items = [], text }: StartOutcome): string {
 /** What a program usually has to do differently. */
 function repairOf({ outcome, hasFailedCall, isAfterRestart, isKill, rule, ruleId }: Trial): string {
   const { is, items = [] } = outcome;
+  if (isKill && isOutage(outcome) && namesLock(outcome.text ?? '')) return FREE_THE_LOCK;
   if (hasFailedCall)
     return 'treat a failed write or sync as fatal: report it, and take no further write until the files have been recovered';
   if (is === 'unwritable')

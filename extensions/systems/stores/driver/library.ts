@@ -58,6 +58,15 @@ export interface LibraryMembers {
 /** Why a library gets no fault that needs a second node. */
 export const ONLY_ONE_NODE = 'the store has only one node';
 
+/** Whether an error speaks of a lock, and not of a block or a clock. */
+export function namesLock(error: string): boolean {
+  return /(?<![bc])lock/i.test(error);
+}
+
+/** The repair of a library that a lock keeps from opening, although no process holds it any more. */
+export const FREE_THE_LOCK =
+  'take a lock that ends with its process, such as flock, or let a start remove the lock of a process that is gone; if the lock expires by itself, raise settleSeconds well above that time';
+
 /** Whether a driver is that of a store file. */
 export function isLibrary(driver: object): boolean {
   return Reflect.get(driver, 'addProof') !== undefined;

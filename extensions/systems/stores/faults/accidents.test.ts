@@ -1,10 +1,12 @@
 /** What runs and reports make of a second process on one folder, and of a node that comes back empty at once. */
 import { describe, expect, test } from 'vitest';
+import { sample } from '../../../../properties/fastCheck.ts';
 import type { SystemResult } from '../../runner/checkSystem.ts';
 import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
 import { check } from '../../testing/verdicts.ts';
 import type { Meeting } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
+import { swarm } from '../swarm.ts';
 
 const violations = ({ findings }: SystemResult) =>
   findings.flatMap(({ status, failure }) => (status === 'violation' ? failure : []));
@@ -50,6 +52,20 @@ describe('a second process', { tags: 'long' }, () => {
         message: expect.stringMatching(/^after two processes had the folder open, /),
         advice: expect.stringMatching(/^lock the folder.*notPromised: \{ second-process: REASON \}/),
       },
+    ]);
+  });
+
+  test('that leaves its lock behind is not answered with the advice to lock', async () => {
+    const store = library('nothing', { addProof: async () => {} });
+    let isLocked = false;
+    const runSecondProcess = async ({ isKilled }: Meeting) => {
+      isLocked ||= isKilled;
+      return 'it was refused';
+    };
+    const write: Store['write'] = (id) => (isLocked ? Promise.reject(new Error('ELOCKED')) : store.write(id));
+    const options = { scenarios: ['second-process-killed'], runs: 0, bail: true, shrinkExecutions: 0 };
+    expect(violations(await check(() => ({ ...store, runSecondProcess, write }), options))).toMatchObject([
+      { property: 'WQ-12', advice: expect.stringMatching(/a lock that ends with its process.*raise settleSeconds/) },
     ]);
   });
 
@@ -117,4 +133,14 @@ describe('a leader that comes back empty at once', () => {
     expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
     expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(lost);
   });
+});
+
+test.each<[string, () => Store]>([
+  ['second-process', () => library('nothing')],
+  ['empty-disk', () => memoryCluster()],
+])('random scenarios have the fault %s', async (name, open) => {
+  const store = open();
+  const drawn = sample(swarm(store, 10), { seed: 1, numRuns: 50 });
+  await store.close();
+  expect(drawn.flatMap(({ steps }) => steps.map((step) => step.do))).toContain(name);
 });

@@ -17,6 +17,7 @@ import { appliesTo, titleOf } from '../crashPoints/searches.ts';
 import { serviceOn } from '../crashPoints/service.ts';
 import { type CrashPointsStep, LARGEST_PICK, FAULT as name, type SearchParameters } from '../crashPoints/step.ts';
 import { asSharded } from '../driver/design.ts';
+import { isLibrary } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
@@ -60,6 +61,9 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
   const { driver, run } = nodes;
   // The recorder knows only the servers with which the system was opened.
   if (nodes.membership.hasChanged) return;
+  // A library is often new, since it is replaced early. A short search is not worth the load that fills it.
+  const isWhole = step.sample === undefined && step.during !== undefined && step.during !== 'first-start';
+  if (isLibrary(driver) && isWhole) await cluster.warmUp();
   await cluster.quiesce();
   await searchCrashPoints(driver, run, () => nodes.stop(driver.nodes, name, 'stopped for crash points'), {
     search: step.during ?? 'writes',

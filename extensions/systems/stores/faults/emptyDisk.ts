@@ -82,7 +82,7 @@ export const emptyDisk: Fault = {
   blame: {
     properties: ['DU-1'],
     circumstance: 'after a node came back with an empty disk while the others held every write',
-    advice: `do not let a node that has lost its data lead or serve: let its start script keep it down until another node leads, and then start it as a follower; or declare \`notPromised: { ${name}: REASON }\``,
+    advice: `do not let a node that has lost its data lead or serve: let its start script keep it down until another node leads, which you must promote by hand if there is no automatic failover, and then start it as a follower; or declare \`notPromised: { ${name}: REASON }\``,
   },
   actions: [
     {

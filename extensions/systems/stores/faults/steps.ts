@@ -5,8 +5,10 @@
 
 import * as fc from 'fast-check';
 import type { AnyMembers, SchemaOf } from '../../../../model/util/schema.ts';
+import type { Violation } from '../../history/checker.ts';
 import type { Step } from '../../scenarios/check.ts';
 import type { DrawnScenario } from '../../scenarios/kind.ts';
+import { FREE_THE_LOCK, isLibrary, namesLock } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Blame, Cluster, Fault, FaultStep } from './fault.ts';
 import { faults } from './index.ts';
@@ -33,9 +35,21 @@ export function faultIn(steps: readonly Step[]): Fault | undefined {
   return faults.findLast(({ actions }) => actions.some(({ name }) => steps.some((step) => step.do === name)));
 }
 
+const STALE_LOCK: Blame = {
+  properties: ['WQ-12'],
+  circumstance: 'after a process has ended and left its lock',
+  advice: `in the code of the library, ${FREE_THE_LOCK}`,
+};
+
 /** What to say of a violation after these steps, if they have only one fault and that knows its usual cause. */
-export function blameFor(property: string, steps: readonly Step[]): Blame | undefined {
+export function blameFor(
+  { property, message }: Pick<Violation, 'property' | 'message'>,
+  steps: readonly Step[],
+  driver: Store,
+): Blame | undefined {
   const [only, ...others] = new Set(steps.flatMap((step) => faultIn([step]) ?? []));
+  if (only !== undefined && isLibrary(driver) && STALE_LOCK.properties.includes(property) && namesLock(message))
+    return STALE_LOCK;
   return others.length === 0 && only?.blame?.properties.includes(property) ? only.blame : undefined;
 }
 

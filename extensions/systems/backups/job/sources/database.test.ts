@@ -142,6 +142,24 @@ for (const { source, program, env, whole, load, others, spoiling } of servers)
     },
   );
 
+test.runIf(hasFence && isInstalled('mariadbd'))('a dump of mysql must keep its keys', { tags: 'long' }, async () => {
+  const edits = 'case $RUN in 1) edit="s/PRIMARY KEY (.name.)/KEY (name)/" ;; 2) edit="s/UNIQUE KEY/KEY/" ;; esac';
+  const backup = `${edits}; mysqldump app | sed "$edit" >$BACKUP_DIR/$RUN`;
+  const restore = 'mysql app <$BACKUP_DIR/$SNAPSHOT';
+  const job = await opened(
+    jobOf({ source: 'mysql', store: 'folder', keep: 2, backup, list: 'ls $BACKUP_DIR', restore }),
+  );
+  job.changeData?.([{ is: 'object', object: 'index' }]);
+  for (let night = 0; night < 2; night += 1) {
+    await job.renewSource?.(1);
+    await job.backup?.();
+  }
+  expect(await job.list()).toMatchObject([
+    { problem: expect.stringContaining('indexed_rows_pkey is missing') },
+    { problem: expect.stringContaining('the unique key code of indexed_rows is missing') },
+  ]);
+});
+
 describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { tags: 'long' }, () => {
   const keysWith = (save: string) => ({
     ...archiveJob(save),

@@ -161,12 +161,13 @@ async function mysqlTable(query: SelectRows, name: string): Promise<readonly Ite
   const [shown] = await query(`SHOW CREATE TABLE ${backticked(name)}`);
   const definition = String(shown?.['Create Table']);
   const next = /^\) .*\bAUTO_INCREMENT=(\d+)/m.exec(definition)?.[1];
-  const indexes = [...definition.matchAll(/^ {2}(?:\w+ )?KEY (?:`(.+?)` )?\(/gm)].map(([, index]) =>
-    index === undefined ? `${name}_pkey` : `${index} of ${name}`,
-  );
+  const indexes = [...definition.matchAll(/^ {2}(?:(\w+) )?KEY (?:`(.+?)` )?\(/gm)].map(([, sort, index]) => ({
+    type: sort === 'UNIQUE' ? 'unique key' : 'index',
+    name: index === undefined ? `${name}_pkey` : `${index} of ${name}`,
+  }));
   return [
     { type: 'table', name, rows: await mysqlRows(query, backticked(name)) },
-    ...indexes.map((index) => ({ type: 'index', name: index })),
+    ...indexes,
     ...(next === undefined ? [] : [{ type: 'sequence', name: `of ${name}`, rows: [next] }]),
     ...(definition.includes(' FOREIGN KEY (') ? [{ type: 'foreign key', name: `of ${name}` }] : []),
     ...(definition.includes(' GENERATED ALWAYS AS (') ? [{ type: 'generated column', name: `of ${name}` }] : []),

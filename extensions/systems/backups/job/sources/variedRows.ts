@@ -27,6 +27,7 @@ const sortsOfTables = new Map<string, DataSort>([
 const sortsOfTypes = new Map<string, DataSort>([
   ['sequence', 'sequences'],
   ['index', 'indexes'],
+  ['unique key', 'indexes'],
   ['view', 'views'],
   ['trigger', 'triggers'],
   ['routine', 'routines'],
