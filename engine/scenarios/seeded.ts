@@ -61,9 +61,10 @@ export function seededFor(seed: number, source: string, nth: number): Random {
   return sourceOf(chanceFor(seed, source, nth));
 }
 
-/** The same, as arbitraries take it. */
+/** The same, as arbitraries take it. The opening runs take the seed as it is, so that short campaigns stay as they were released. */
 export function chanceFor(seed: number, source: string, nth: number): fc.Random {
-  const own = [...source].reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
+  const letters = source === 'opening' ? [] : [...source];
+  const own = letters.reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
   return chanceOf(scrambled(own + nth + 1));
 }
 
