@@ -1,5 +1,6 @@
 import type { BackendView, Observation, TabletView } from '../../adapters/adapter.ts';
 import type { CommandKind } from '../../model/scenario.ts';
+import { counted } from '../../model/util/words.ts';
 import type { ReplicaStatusRow, TaskRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -103,7 +104,7 @@ function judgeWholeness(step: Step, say: Say, before: TabletView, after: TabletV
   if (left < after.replicationNum)
     about(say, after).violated(
       'replica removed too early',
-      `${Tablets.describe(after)} is moved and has ${left} complete replicas`,
+      `${Tablets.describe(after)} is moved and has ${counted(left, 'complete replica')}`,
       factsOfStaleMark(step, after),
     );
 }

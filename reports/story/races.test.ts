@@ -110,3 +110,14 @@ test('a write that awaits a free lock keeps its own waits, although a query begi
   const { trace } = await run({ locks: true }, load('l1'), meanwhile(query, 0));
   expect(racesIn(trace).flatMap(raceLines)).toContainEqual(expect.stringMatching(/step 2 (begins and )?waits 5 ms/));
 });
+
+test('a command that is aimed at a timer of the system shows where it waited, although it was alone', async () => {
+  const lagging = [{ do: 'failWrites', backend: 'b1', on: true }, load('l1')] as const;
+  const beforeRepair = timed(wait(60_000), { change: 1, offsetMs: -1 });
+  const scenario = testScenario([createTable(), ...lagging, beforeRepair, load('l2')]);
+  const { trace } = await executeScenario(asyncStore('slots', {}), scenario, properties, profile);
+  expect(racesIn(trace).flatMap(raceLines).slice(0, 2)).toEqual([
+    expect.stringMatching(/^at 0 ms, step 5 begins and waits 5 ms in sleep /),
+    "at 1 ms, a timer of the system's own changes its state",
+  ]);
+});

@@ -43,5 +43,5 @@ function progressText({ phase, done, of, failures }: Progress): string {
 function bestText(counterexample: Counterexample): string {
   const { evidence } = counterexample;
   const length = evidence.form === 'law' ? '' : ` in ${counted(evidence.scenario.commands.length, 'command')}`;
-  return `found ${failureTitle(counterexample)}${length}`;
+  return `found${length}: ${failureTitle(counterexample)}`;
 }

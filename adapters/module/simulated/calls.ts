@@ -13,6 +13,8 @@ import { placeOf } from './places.ts';
 export interface Stage {
   readonly clock: SimulatedClock;
   readonly patience: Patience;
+  /** Whether the wait before has ended near a change of the system's own, so that even a single command may race with it. */
+  readonly isAimed: boolean;
   /** Begins the nth of the commands. */
   apply(command: Command, nth: number): Outcome | Promise<Outcome>;
   /** A copy of an answer, whose form is checked. */
@@ -39,7 +41,7 @@ export async function play(stage: Stage, commands: readonly TimedCommand[]): Pro
   const startMs = clock.nowMs;
   let timers = 0;
   const calls = new Calls(stage, commands);
-  clock.keepsPlaces = commands.length > 1;
+  clock.keepsPlaces = commands.length > 1 || stage.isAimed;
   clock.onSet = (timer) => calls.noteTimer(timer);
   try {
     await calls.beginDue();

@@ -153,8 +153,11 @@ class SimulatedSession implements AsyncSession {
     this.#applied += 1;
     const ahead = this.#ahead.shift();
     if (ahead !== undefined) return ahead;
+    const isAimed = this.#commands[place - 1]?.timing?.change !== undefined;
     return this.#clock.within(() =>
-      command.do === 'advance' ? this.#wait(command, place) : this.#play(this.#groupAt(place, command), choices),
+      command.do === 'advance'
+        ? this.#wait(command, place)
+        : this.#play(this.#groupAt(place, command), choices, isAimed),
     );
   }
 
@@ -193,7 +196,7 @@ class SimulatedSession implements AsyncSession {
     return { ...rows, nowMs: this.#clock.nowMs };
   }
 
-  async #play(commands: readonly TimedCommand[], choices: readonly number[]): Promise<Outcome> {
+  async #play(commands: readonly TimedCommand[], choices: readonly number[], isAimed: boolean): Promise<Outcome> {
     const looks: Observation[] = [];
     let latest: string | undefined;
     const hasChanged = async (): Promise<boolean> => {
@@ -205,7 +208,7 @@ class SimulatedSession implements AsyncSession {
     };
     const apply = (command: Command, nth: number) => this.#cluster.apply(command, nth === 0 ? choices : []);
     const { patience, outcomeOf: checked } = this.#system;
-    const stage = { clock: this.#clock, patience, apply, checked, hasChanged };
+    const stage = { clock: this.#clock, patience, isAimed, apply, checked, hasChanged };
     const { outcomes, happenings } = await play(stage, commands);
     const [first = done, ...others] = outcomes;
     this.#ahead = others;
