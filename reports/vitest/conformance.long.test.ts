@@ -33,7 +33,7 @@ const TIMEOUT_MS = 300_000;
 const folder = tempFolder();
 let told: readonly { readonly name: string; readonly assertionResults: readonly Told[] }[] = [];
 
-/** A project of somebody else, in which this repository is the installed package, and failures are tried again. */
+/** A project of somebody else, in which this repository is the installed package, failures are tried again, and hooks have no time. */
 beforeAll(() => {
   const kit = JSON.stringify(join(root, 'dist', 'index.js'));
   const door = JSON.stringify(join(root, 'dist', 'cli', 'vitest.js'));
@@ -46,7 +46,7 @@ conformance({ ${quick}, ${options} });
     writeFileSync(join(folder, `${name}.test.ts`), text);
   }
   const tags = ['must', 'should', 'balancing'].map((name) => ({ name }));
-  const config = `{ tags: ${JSON.stringify(tags)}, retry: 2, server: { deps: { external: [/[/]dist[/]/] } } }`;
+  const config = `{ tags: ${JSON.stringify(tags)}, retry: 2, hookTimeout: 1, server: { deps: { external: [/[/]dist[/]/] } } }`;
   writeFileSync(join(folder, 'vitest.config.mjs'), `export default { test: ${config} };\n`);
   const args = ['run', '--root', folder, '--reporter=json', '--outputFile=told.json', '--maxWorkers=1', '--no-isolate'];
   const { status } = spawnSync(process.execPath, [vitest, ...args], { cwd: folder });

@@ -19,7 +19,8 @@ import { withProgress } from './progress.ts';
 import { endingOf, findingsText, whyNoVerdict } from './telling.ts';
 import { Violation } from './violation.ts';
 
-const TIMEOUT_MS = 600_000;
+/** This turns vitest's limit off. Connecting and each command have limits of their own, and a slow machine must not fail a sound system. */
+const NO_TIMEOUT = 0;
 
 /** Declares the tests of `conformance`. */
 export function declareConformance(options: ConformanceSettings, campaign: RunCampaign): void {
@@ -49,7 +50,7 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
           ...additionsFor(result.properties),
         ].join('\n'),
       );
-    }, options.timeoutMs ?? TIMEOUT_MS);
+    }, options.timeoutMs ?? NO_TIMEOUT);
     declareJudged(options, () => judged);
     expectTold(() => judged);
     for (const [nth, suite] of suites.entries()) {

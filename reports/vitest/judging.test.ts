@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Adapter, Capability, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
@@ -98,4 +98,12 @@ test('properties are selected by their ids and clauses, and an id that means not
   expect(ids).not.toContain('SL-4');
   expect(() => selectedAmong(properties, { clauses: ['R99'] })).toThrow(/unknown clause 'R99'/);
   expect(() => selectedAmong([], { properties: ['DU-1'] })).toThrow(/not checked by the suites/);
+});
+
+test('a function that never gives its adapter ends the tests', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const ended = expect(judged({ adapter: () => new Promise(() => undefined) })).rejects.toThrow(/within 10 minutes/);
+  await vi.runAllTimersAsync();
+  await ended;
 });

@@ -17,6 +17,9 @@ import { namedByAdapter } from '../namedTarget.ts';
 import { type ConformanceSettings, folderOf } from './options.ts';
 import { withOutOfReach } from './reach.ts';
 
+/** Connecting may start a whole cluster. */
+const CONNECTING_MINUTES = 10;
+
 /** The entry point passes in its own, which can load extensions. */
 export type RunCampaign = (options: CampaignOptions) => Promise<CampaignResult>;
 
@@ -60,10 +63,23 @@ export function profileOf({ profile = 'documented-3.4' }: ConformanceSettings): 
 
 async function adapterOf({ adapter }: ConformanceSettings, profile: Profile): Promise<Adapter> {
   if (adapter === undefined) return memoryAdapter(profile);
-  const made = typeof adapter === 'function' ? await adapter(profile) : adapter;
+  const made = typeof adapter === 'function' ? await connectedInTime(adapter(profile)) : adapter;
   const flaw = flawOfAdapter(made);
   if (flaw !== undefined) throw new TypeError(`the option adapter gives no adapter: ${flaw}`);
   return withUserCode(made);
+}
+
+async function connectedInTime(connecting: Adapter | Promise<Adapter>): Promise<Adapter> {
+  let timer: NodeJS.Timeout | undefined;
+  const overdue = new Promise<never>((_, reject) => {
+    const giveUp = () => reject(new Error(`the option adapter gave no adapter within ${CONNECTING_MINUTES} minutes`));
+    timer = setTimeout(giveUp, CONNECTING_MINUTES * 60_000);
+  });
+  try {
+    return await Promise.race([connecting, overdue]);
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
 function campaignOf(

@@ -39,7 +39,7 @@ export interface ConformanceSettings {
   readonly timeLimitMs?: number;
   /** Executions that shrinking one failure may cost. When absent, a short scenario is shrunk only while that pays. */
   readonly shrinkExecutions?: number;
-  /** The whole campaign must end within this time, 10 minutes when absent. */
+  /** The tests fail, without a report, unless the whole campaign ends within this time. There is no such limit when absent. */
   readonly timeoutMs?: number;
   /** Whether the conventions of StarRocks bind the system, as `--conventions` says; otherwise it gets notes. */
   readonly conventions?: boolean;
