@@ -19,6 +19,18 @@ const ROUNDS = 50;
 /** It is gone, somebody else is removing it, or it is still in use. The next round will tell. */
 const unlessRaced = accepting(403, 404, 409, 500);
 
+/** The part of a container that a removal needs. */
+interface Removable {
+  kill(): Promise<unknown>;
+  remove(options: { readonly force: boolean; readonly v: boolean }): Promise<unknown>;
+}
+
+/** Podman would first wait ten seconds for the container to obey its stop signal, even when it is told to use force. */
+export async function removeAtOnce(container: Removable): Promise<void> {
+  await container.kill().catch(unlessRaced);
+  await container.remove({ force: true, v: true });
+}
+
 /** Gives whether there was anything. */
 async function removeOnce(docker: Docker, label: string): Promise<boolean> {
   const filters = { label: [label] };
@@ -26,9 +38,7 @@ async function removeOnce(docker: Docker, label: string): Promise<boolean> {
   // The loop devices go last, since a container that outlived them could mount a device that somebody else has got.
   const users = containers.filter(({ Labels }) => !(DISKS_LABEL in Labels));
   const doomed = users.length > 0 ? users : containers;
-  await Promise.all(
-    doomed.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(unlessRaced)),
-  );
+  await Promise.all(doomed.map(({ Id }) => removeAtOnce(docker.getContainer(Id)).catch(unlessRaced)));
   if (users.length > 0) return true;
   const networks = await docker.listNetworks({ filters });
   const volumes = (await docker.listVolumes({ filters })).Volumes ?? [];

@@ -6,6 +6,7 @@ import type { ContainerEngine, NodeContainer } from './containerEngine.ts';
 import { Engine } from './engine.ts';
 import { outputText } from './exec.ts';
 import { launch, noWait } from './launch.ts';
+import { removeAtOnce } from './removal.ts';
 
 /** The engine that testcontainers finds. Its containers are removed when this process ends. */
 export async function openEngine(): Promise<ContainerEngine> {
@@ -34,6 +35,6 @@ function nodeContainer(container: Container): NodeContainer {
     start: () => container.start(),
     kill: () => container.kill({ signal: 'SIGKILL' }).then(() => container.wait()),
     pause: (on) => (on ? container.pause() : container.unpause()),
-    remove: () => container.remove({ force: true, v: true }),
+    remove: () => removeAtOnce(container),
   };
 }

@@ -8,6 +8,7 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { persistently } from '../../host/containers/attempts.ts';
 import type { Container } from '../../host/containers/connection.ts';
 import type { Engine, Lease } from '../../host/containers/engine.ts';
+import { removeAtOnce } from '../../host/containers/removal.ts';
 import { Shell } from '../../host/containers/shell.ts';
 import { FILES, nameInEngine } from './copy/rewrite.ts';
 import { createFilesVolume, Disks } from './disks.ts';
@@ -56,7 +57,7 @@ export async function obstaclesIn(engine: Engine, toolImage: string): Promise<Ob
     };
     const disks = await Disks.create({ docker, lease, toolImage, onLoopDevices: true, gigabytes: 1 }, [disk]);
     const user = await start({ Binds: [`${nameInEngine(lease.name, disk.volume)}:${disk.folder}`] });
-    await user.remove({ force: true });
+    await removeAtOnce(user);
     await disks.cutPower([disk.node]);
   }
   /** Docker Desktop looks for the source of a bind mount on the host, whereas volumes lie in its virtual machine. */
