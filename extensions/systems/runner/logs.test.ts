@@ -35,7 +35,7 @@ test.each([
     "mysqld: File 'bin.index' not found (OS errno 13 - Permission denied)",
   ],
   [
-    `Error: in 18+, the data lies elsewhere\n${'  more about that\n'.repeat(25)}`,
+    `Error: in 18+, the data\n       lies elsewhere\n${'  more about that\n'.repeat(25)}`,
     'Error: in 18+, the data lies elsewhere',
   ],
   [

@@ -41,12 +41,20 @@ const JSON_STAMP = /^\{"t":.*?"msg":/;
 const quoted = (line: string): string =>
   clip(withoutData(line).replace(STAMP, '').replace(JSON_STAMP, '').replace(/\s+/g, ' ').trim(), most.quoted);
 
-/** The last error near the end of a log. A line that only announces one, as Redis prints it, comes with those after it. */
+/** How many lines an error has. It goes on in those that are aligned with the text after its label. */
+function lengthOf([first = '', ...further]: readonly string[]): number {
+  // Redis only announces an error in such a line.
+  if (first.startsWith('***')) return 4;
+  const indent = /^\w+: +/.exec(first)?.[0].length;
+  const end = further.findIndex((line) => line.search(/\S/) !== indent);
+  return 1 + (end < 0 ? further.length : end);
+}
+
+/** The last error near the end of a log. */
 function lastErrorIn(text: string): string | undefined {
   const lines = messageLines(text).slice(-most.searched);
   const nth = lines.findLastIndex((line) => ERROR.test(line) && !AFTERMATH.test(line));
-  const isHeading = lines[nth]?.startsWith('***') === true;
-  return nth < 0 ? undefined : quoted(lines.slice(nth, nth + (isHeading ? 4 : 1)).join(' '));
+  return nth < 0 ? undefined : quoted(lines.slice(nth, nth + lengthOf(lines.slice(nth))).join(' '));
 }
 
 /**
