@@ -22,6 +22,8 @@ const ARCHIVES = /\btar\s+(-?\w*c|--create)/;
 const SCHEDULES = /\b(while\s+(true|sleep)|while(?=\s+(:|\[ 1 \]))|crond|cron -f|crontab|supercronic|go-cron)\b/;
 /** A script with a loop of its own may test a variable that lets it end after one backup. */
 const ONCE = /\$\{?(\w*ONCE)\b[^\n=]*==? *"?(\w+)/;
+/** The wait with which a script's loop, and so the script, ends. */
+const LAST_SLEEP = /\bsleep ("[^"'\n]+"|\$\(\([^'\n]+\)\)|[\w${}:-]+)[ \t]*(?:#.*)?[;\s]+done\s*$/;
 
 const USER = /USER(NAME)?\b/i;
 const DATABASE = /(DB|DATABASE|DB_NAME)\b/i;
@@ -115,8 +117,10 @@ function withWrittenNames(
   return command.replace(
     /(?<= -[Uud] )(?:'[^']*'|\S+)|(?<= -u (?:'[^']*'|\S+) )(?:'[^']*'|[^\s']+)$/g,
     (word, position: number) => {
-      const meaning = / -[Uu] $/.test(command.slice(0, position)) ? USER : DATABASE;
-      const form = formInBlock(written?.sources, word.replace(/^'|'$/g, ''), meaning, [job.name, node.name]);
+      const isUser = / -[Uu] $/.test(command.slice(0, position));
+      // The account is the node's, and another variable of the job may have the same value by chance.
+      const services = isUser ? [node.name, job.name] : [job.name, node.name];
+      const form = formInBlock(written?.sources, word.replace(/^'|'$/g, ''), isUser ? USER : DATABASE, services);
       return form === undefined ? word : `'${marked(form)}'`;
     },
   );
@@ -147,6 +151,14 @@ function withVariablesForPasswords(script: string, { variables }: CachedServiceV
   }, script);
 }
 
+/** Runs a script up to the `sleep` that ends the first round of its loop. Its other waits must be told from that one. */
+function oneRoundOf(shell: string, path: string, code: string): string | undefined {
+  const [, pause] = LAST_SLEEP.exec(code) ?? [];
+  if (pause === undefined || code.split(`sleep ${pause}`).length !== 2) return undefined;
+  const ending = `sleep() { code=$?; [ "$1" != ${pause} ] || exit $code; command sleep "$@"; }`;
+  return `${shell} -c '${ending}; . "$0"' ${path}`;
+}
+
 /** The command that makes one backup, and the text of the script that does the work. */
 function runOf(
   project: Project,
@@ -158,10 +170,12 @@ function runOf(
     ([path, text]) => isJob(text) && !/restore|verify/.test(basename(path)),
   );
   for (const [path, text] of scripts) {
-    const run = `${/^#!.*bash/.test(text) ? 'bash' : 'sh'} ${path}`;
-    if (!SCHEDULES.test(text.replace(/^\s*#.*/gm, ''))) return { run, script: text };
+    const shell = /^#!.*bash/.test(text) ? 'bash' : 'sh';
+    const code = text.replace(/^\s*#.*/gm, '');
+    if (!SCHEDULES.test(code)) return { run: `${shell} ${path}`, script: text };
     const [, variable, value] = ONCE.exec(text) ?? [];
-    if (variable !== undefined) return { run: `${variable}=${value} ${run}`, script: text };
+    const run = variable === undefined ? oneRoundOf(shell, path, code) : `${variable}=${value} ${shell} ${path}`;
+    if (run !== undefined) return { run, script: text };
   }
   const resolved = inlineScriptOf([...(job.service.entrypoint ?? []), ...(job.service.command ?? [])]);
   const script = [resolved, ...scripts.map(([, each]) => each)].join('\n');

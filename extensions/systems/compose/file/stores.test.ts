@@ -1,4 +1,5 @@
 // What `init compose` proposes for the file of an application: its database, and the backup of that.
+import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -143,6 +144,21 @@ test('an inline loop is proposed without its schedule and its password', () => {
   const backup = { image: 'postgres', command: ['sh', '-c', script], environment: { DB_PASS: 'hunter22' } };
   const { run } = blockFor({ db, backup: { ...backup, volumes: [volume('b', '/backups')] } }).backup;
   expect(run).toMatch(/^set -e\nPGPASSWORD=\$\$\{DB_PASS\} pg_dump -h db >\/backups\/\$\$\(date \+%F\).sql;$/);
+});
+
+test('a script with a loop of its own is proposed for one round, whose exit code is kept', () => {
+  const job = 'sleep 0; while true; do\n  echo pg_dump; (exit 3)\n  sleep "$PAUSE" # a day\ndone\n';
+  const backup = withScript('postgres', `PAUSE=1d; echo a.sql; ${job}`, {});
+  const run = blockFor({ db, backup }).backup.run.replaceAll('$$', '$');
+  const command = run.replace('/nightly.sh', backup.volumes?.[0]?.source);
+  expect(spawnSync('sh', ['-c', command], { encoding: 'utf8' })).toMatchObject({
+    stdout: 'a.sql\npg_dump\n',
+    status: 3,
+  });
+  // This one would end before its first backup.
+  expect(
+    blockFor({ db, backup: withScript('postgres', `sleep "$PAUSE"; echo a.sql; ${job}`, {}) }).backup,
+  ).toBeUndefined();
 });
 
 test('an inline loop keeps the variables of Compose, and one that spells out a secret is left to the user', () => {
