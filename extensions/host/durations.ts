@@ -124,6 +124,8 @@ export const durations = {
     readMs: 20_000,
     /** The `settleMs` of a block that names none, unless the servers are set to wait longer. */
     usualSettleMs: 30_000,
+    /** How long a write to a single server that is down or frozen is watched. */
+    loneWriteMs: 1000,
     /** What an election may take once the leader is known to be gone. */
     electionMs: 20_000,
     /** A server's timer beyond this hardly means a failover, and raises `settleMs` no further. */

@@ -31,6 +31,7 @@ import { restartsOf } from './file/restartPolicy.ts';
 import { type Runbooks, runbooksOf } from './file/runbooks.ts';
 import { FirstStart, type Started, startEmpty } from './firstStart.ts';
 import { imagesOf, toolImage } from './images.ts';
+import { firstStartFaultOn } from './interruptedStart.ts';
 import { ComposeOperator } from './operator.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
 import type { Blueprint, Materials, Stack } from './stack.ts';
@@ -70,10 +71,17 @@ async function blueprintOf(cluster: DeclaredCluster, first?: Blueprint, given?: 
   return { cluster, runbooks, ...materials, stages, ...prepared };
 }
 
+/** A server without replicas has none to give up on, and a built-in client with no proxy before it acknowledges nothing itself. */
+function writeTimeoutOf({ block, nodes, nodeEndpoints, entry }: DeclaredCluster): number | undefined {
+  const isDirectAndAlone = nodes.length === 1 && nodeEndpoints.length === 1 && entry.length === 0;
+  return block.writeTimeoutMs ?? (isDirectAndAlone ? durations.compose.loneWriteMs : undefined);
+}
+
 /** The members of the driver that the block declares. */
 function declarationsOf(cluster: DeclaredCluster) {
   const { block, nodes } = cluster;
-  const { writeTimeoutMs, staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
+  const { staleReads, monotonicReads, dynamicQuorum, lazyRepair } = block;
+  const writeTimeoutMs = writeTimeoutOf(cluster);
   return {
     nodes,
     isFromFile: true,
@@ -217,6 +225,7 @@ async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen
     ...faults,
     ...(assumedLeader !== undefined &&
       watchingForFailover(stack, opened.client, assumedLeader, faults, () => operator.hasBegun)),
+    ...firstStartFaultOn(stack),
     ...operatorOf(stack, opened),
     ...operator.members,
     unavailable: { ...lackingMembers(cluster), ...catchUp.unavailable, ...faults.unavailable },

@@ -77,10 +77,8 @@ export class Stack implements Resource {
     const container = await this.containerOf(service);
     await (this.#servers.get(service)?.start() ?? persistently(() => container.start()).catch(accepting(304)));
   });
-  readonly progress = new StartProgress(
-    () => this.logs(),
-    () => new Map([...this.#servers].map(([node, { ends }]) => [node, ends])),
-  );
+  /** That of the latest start from an empty disk. */
+  progress = this.#newProgress();
   readonly #lease: Lease;
   #file: Rewritten = { services: {} };
   #filesFolder: string | undefined;
@@ -165,6 +163,7 @@ export class Stack implements Resource {
     await this.server(node).remove();
     await this.disks.wipe(node);
     await this.firewall.release(node);
+    this.progress = this.#newProgress();
     const { services } = this.#file;
     await this.#up(
       { ...this.#file, services: { ...services, [node]: { ...services[node], ...change(services[node] ?? {}) } } },
@@ -287,6 +286,13 @@ export class Stack implements Resource {
     for (const server of this.#servers.values()) server.abandon();
     this.#closed ??= this.#making.then(() => this.#lease.release());
     return this.#closed;
+  }
+
+  #newProgress(): StartProgress {
+    return new StartProgress(
+      () => this.logs(),
+      () => new Map([...this.#servers].map(([node, { ends }]) => [node, ends])),
+    );
   }
 
   #rewritten(cluster: DeclaredCluster, { storage, images }: Materials): Rewritten {

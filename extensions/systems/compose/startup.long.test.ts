@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { closeAfterTest, tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { Engine } from '../../host/containers/engine.ts';
 import { Scope } from '../../host/processes/scope.ts';
+import { checkSystem } from '../runner/checkSystem.ts';
 import { startupHints } from '../runner/logs.ts';
 import type { Store } from '../stores/driver/store.ts';
 import { composeSystem } from './index.ts';
@@ -111,6 +112,30 @@ describe.runIf(process.env.TABLETPROOF_TEST_ENGINE === '1')('the first start of 
     expect((await scope.logs()).filter(({ text }) => text.includes('the script has run'))).toHaveLength(2);
     // The volume that the image declares above the data holds nothing.
     expect(later?.notes?.join(' ')).not.toMatch(/initialised once|names no volume/);
+  });
+
+  test.each([
+    ['begins anew', 'conforms', '[ -e $$PGDATA/ready ] || rm -rf $$PGDATA/*'],
+    ['takes its files for finished', 'violates', ':'],
+  ])('that is killed and then %s gets the verdict %s', async (_, verdict, beforeStart) => {
+    const db = {
+      image: 'postgres:15',
+      restart: 'always',
+      entrypoint: ['sh', '-c', `${beforeStart}; exec docker-entrypoint.sh postgres`],
+      environment: { POSTGRES_PASSWORD: 'example' },
+      volumes: ['data:/var/lib/postgresql/data', script],
+    };
+    // Most of the log is printed while the server could not yet start on its files.
+    const init =
+      'mv $PGDATA/postgresql.conf $PGDATA/new; for n in $(ls /usr/share/zoneinfo/America); do echo $n; done; sleep 3; mv $PGDATA/new $PGDATA/postgresql.conf';
+    const open = systemOf('postgres', db, { 'init.sh': `${init}; : >$PGDATA/ready` });
+    const result = await checkSystem(open, {
+      nemesis: 'first-start',
+      scenarios: ['first-start'],
+      jobs: 1,
+      shrinkExecutions: 0,
+    });
+    expect(result.verdict).toBe(verdict);
   });
 
   test('is given up as soon as it repeats its error, which is quoted from its beginning', async () => {

@@ -26,6 +26,9 @@ class Lasting extends Error {
   }
 }
 
+/** A node has ended for good during a start, or ends whenever it is started. */
+export class NodeEnded extends Error {}
+
 function classified(error: unknown): unknown {
   const message = messageOf(error);
   if (
@@ -44,12 +47,12 @@ async function expectAlive(stack: Stack): Promise<void> {
   const { progress } = stack;
   await progress.look();
   const [ended] = await stack.revivals.hopelessAmong(nodes.filter((node) => stack.server(node).exitCode !== undefined));
-  if (ended !== undefined) throw new Error(`${ended} has ended before any fault`);
+  if (ended !== undefined) throw new NodeEnded(`${ended} has ended before any fault`);
   const { repeating, quietMs } = progress;
   // A replica may end again and again until its primary is ready.
   const mayBeCured = repeating.length < Object.keys(project.services).length && quietMs < durations.compose.forOthersMs;
   if (repeating.length > 0 && !mayBeCured)
-    throw new Error(`${repeating[0]} keeps ending in the same way before any fault`);
+    throw new NodeEnded(`${repeating[0]} keeps ending in the same way before any fault`);
 }
 
 /** The proxies and voters. */
@@ -104,7 +107,7 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
       const limitMs = failed.length > 0 ? durations.compose.withoutHelperMs : durations.compose.startMs;
       const isStuck = Math.min(now - beganMs, stack.progress.quietMs) > limitMs;
       if (now - hopefulMs > lastingMs || isStuck || isCutOff(cluster, failed))
-        throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`));
+        throw new Error(withoutPasswords(`${what}: ${messageOf(error)}`), { cause: thrown });
     }
   }
 }
@@ -139,7 +142,8 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
   const nodes = nodeEndpoints.map(({ name }) => name);
   const ask = (node: string) =>
     client.leads(node).catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`)));
-  return patiently(stack, 'the nodes do not form a cluster', async () => {
+  const what = nodes.length === 1 ? 'the server does not serve' : 'the nodes do not form a cluster';
+  return patiently(stack, what, async () => {
     const answers = await Promise.all(nodes.map(ask));
     const leaders = nodes.filter((_, nth) => answers[nth]);
     const [leader] = leaders;

@@ -31,6 +31,7 @@ const activities: Readonly<Record<string, string>> = {
   fillDisk: 'filling or freeing a disk',
   crashPoints: 'crash points',
   runSecondProcess: 'running a second process',
+  interruptFirstStart: 'interrupting a first start',
   damageFile: 'damaging a file',
   replace: 'giving a node an empty disk',
   repair: 'the repair',

@@ -13,6 +13,8 @@ export interface NamedFault {
   readonly name: string;
   /** Its name in a list of what was not tried. Without one, the fault is always on. */
   readonly title?: string;
+  /** It is injected only if `--nemesis` has its name. */
+  readonly isOnlyByName?: boolean;
   /** The driver's methods that it calls. The first injects it, and returns the proof. */
   readonly needs: readonly string[];
   /** Whether it means anything for this sort of system. Where it does not, no report misses it. */
@@ -62,7 +64,8 @@ function reasonAgainst(fault: NamedFault, driver: SystemDriver, names: readonly 
   const declared = driver.notPromised?.[name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;
-  if (names.length > 0 && !names.includes('all') && !names.includes(name)) return `add ${name} to --nemesis`;
+  const isAmongAll = !fault.isOnlyByName && (names.length === 0 || names.includes('all'));
+  if (!isAmongAll && !names.includes(name)) return `add ${name} to --nemesis`;
   const lacking = lackingFor(fault, driver);
   if (lacking.length === 0) return fault.obstacle?.(driver);
   const hasFailed = lacking.some((method) => driver.unavailable?.[method] !== undefined);

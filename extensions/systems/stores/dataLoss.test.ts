@@ -36,7 +36,9 @@ describe('faults of the machines', () => {
     expect(mutants.map(([, fault]) => fault).sort()).toEqual(
       // Those two need real files, and have their mutants in `crashPoints/` and `../commands/`.
       faults
-        .flatMap(({ name, title }) => (title && !['crash-points', 'second-process'].includes(name) ? name : []))
+        .flatMap(({ name, title }) =>
+          title && !['crash-points', 'second-process', 'first-start'].includes(name) ? name : [],
+        )
         .sort(),
     );
   });

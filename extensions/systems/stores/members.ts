@@ -52,6 +52,7 @@ export const storeMembers: MemberTypes<Store> = {
   fillDisk: 'function?',
   damageFile: 'function?',
   stopGracefully: 'function?',
+  interruptFirstStart: 'function?',
   crashPoints: 'function?',
   addProof: 'function?',
   runSecondProcess: 'function?',

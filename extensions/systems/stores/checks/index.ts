@@ -8,6 +8,7 @@ import { costs } from './costs/table.ts';
 import { coverage } from './coverage.ts';
 import { expiredKeys } from './expiredKeys.ts';
 import { facts } from './facts.ts';
+import { firstStart } from './firstStart.ts';
 import { hits } from './hits.ts';
 import { keptWrites } from './keptWrites.ts';
 import { monotonicReads } from './monotonicReads.ts';
@@ -45,6 +46,7 @@ function around<Driver extends Store>(added: readonly StoreCheck<Driver>[]): rea
     wholeTransactions,
     keptUpdates,
     procedures,
+    firstStart,
     coverage,
     crashStates,
   ];

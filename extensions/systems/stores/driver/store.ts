@@ -14,6 +14,21 @@ import type { Restarts } from './restarts.ts';
 /** `failed` means certainly not stored, now or later. In doubt say `unknown`; a rejection counts as that. */
 export type Answer = 'ok' | 'failed' | 'unknown';
 
+/** What came of killing a node during its first starts. */
+export interface InterruptedStarts {
+  /** As the other faults of the machines give it. */
+  readonly proof: unknown;
+  readonly failure?: FailedFirstStart;
+}
+
+/** A node that has not got over such a kill. */
+export interface FailedFirstStart {
+  /** When it was killed, such as "when it had printed ...". */
+  readonly moment: string;
+  /** What keeps it from serving since it was started again. */
+  readonly problem: string;
+}
+
 /**
  * Faults of the machines. The kit supplies them to a driver that uses `Processes`. Each resolves with a sentence that
  * proves its effect, such as "37 packets were dropped", or with nothing if it had none.
@@ -31,6 +46,8 @@ export interface MachineFaults {
   damageFile?(node: string, how: 'flip' | 'truncate', pick: number): Promise<unknown>;
   /** Asks a node to shut down, and waits until it has. `stop` is then called. */
   stopGracefully?(node: string): Promise<unknown>;
+  /** Starts a stopped node on empty disks, kills it meanwhile, and starts it again. Only the kit supplies it. */
+  interruptFirstStart?(node: string): Promise<InterruptedStarts>;
   /** Records and rebuilds the folders of the nodes. Only the kit supplies it. */
   readonly crashPoints?: CallCrashPoints;
 }

@@ -6,6 +6,7 @@ import { crashPoints } from './crashPoints.ts';
 import { diskFull } from './diskFull.ts';
 import { emptyDisk } from './emptyDisk.ts';
 import type { Fault } from './fault.ts';
+import { firstStart } from './firstStart.ts';
 import { freeze } from './freeze.ts';
 import { partition } from './partition.ts';
 import { power } from './power.ts';
@@ -23,6 +24,7 @@ export const faults: readonly Fault[] = [
   corruption,
   emptyDisk,
   rollingRestart,
+  firstStart,
   crashPoints,
 ];
 
