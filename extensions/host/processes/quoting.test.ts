@@ -14,6 +14,7 @@ test.each([
   ],
   [`cannot parse "${'x9'.repeat(400)}"\n`, 'cannot parse "…"'],
   ['bad header \0\0a\ufffd\u0007\ufffd in log\n', 'bad header … in log'],
+  ['no such mark\nno such mark\n', 'no such mark'],
   ['cp: cannot stat a\nthe backup has failed\n', 'cp: cannot stat a | the backup has failed'],
 ])('the last words of a program have its error, and neither frames nor data (%#)', (output, quoted) => {
   expect(lastLines(output)).toBe(`: ${quoted}`);

@@ -32,7 +32,8 @@ export function messageLines(output: string): readonly string[] {
 
 /** The last few of those. Where a runtime has ended the program, they begin with its reason. */
 export function lastMessages(output: string): readonly string[] {
-  const last = messageLines(output).slice(-4);
+  // A program that was started several times has left the same error each time.
+  const last = [...new Set(messageLines(output).slice(-4))];
   return last
     .slice(
       Math.max(

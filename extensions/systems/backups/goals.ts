@@ -46,7 +46,7 @@ export const situations = {
   lastDay: 'a backup was still there on its last day, and older ones had expired',
   multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
   nights: `${NIGHTS} snapshots were finished`,
-  digit: 'the ids had a counter, and it gained a digit',
+  digit: 'the ids had no counter, or it gained a digit',
   faced: (fault: string) => `the job ran while its source was set to have the fault "${fault}"`,
   met: (fault: string) => `the job met the fault "${fault}"`,
   swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,

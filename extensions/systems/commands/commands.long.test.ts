@@ -105,6 +105,15 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     expect((await playInFakeTime(store, write, kill)).violations).toMatchObject(violations);
   });
 
+  test.each([
+    ['Removed orphaned lock (ids.lock)', []],
+    ['w1x 7Fq', [{ property: 'WQ-6' }]],
+  ])('may print a sentence when it recovers, but no garbled id: %s', async (line, violations) => {
+    const noting = `[ ! -e open ] || : >crashed; : >open; ${sound.write}; rm open`;
+    const store = { ...sound, write: noting, read: `[ ! -e crashed ] || echo '${line}'; ${sound.read}` };
+    expect((await playInFakeTime(store, { do: 'read' }, write, kill)).violations).toMatchObject(violations);
+  });
+
   test('runs once for each id with $ID, and is caught if it does not sync', async () => {
     const store = { ...sound, setup: 'touch "$DATA/ids"', write: 'echo $ID >>ids', read: 'cat ids' };
     const { violations } = await play(store, toAFinding);

@@ -38,6 +38,14 @@ const ADVICE = {
   replace: ONLY_ONE_NODE,
 };
 
+/**
+ * Whether a line of `read` is a sentence, as libraries print when they recover, and so no garbled id. The kit's ids and
+ * values have no spaces. An id that such a line has swallowed still counts as lost.
+ */
+function isMessage(line: string): boolean {
+  return /^[ -~]*$/.test(line) && /(^| )[A-Za-z]{2,20}:? [A-Za-z]{1,20}:? \S/.test(line);
+}
+
 /** The node, and the commands that run on it. */
 class CommandNode implements CommandCalls {
   readonly settleMs: number;
@@ -109,7 +117,7 @@ class CommandNode implements CommandCalls {
     const read = this.#withoutWriter(async () => {
       this.#nextListing = undefined;
       this.#expectData();
-      return this.#client.list();
+      return new Map([...(await this.#client.list())].filter(([id]) => !isMessage(id)));
     });
     const listing =
       this.#nextListing ?? this.#turns.lull(durations.commands.busyWriterMs).then(() => this.#turns.alone(read));

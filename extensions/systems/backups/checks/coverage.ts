@@ -8,7 +8,7 @@ import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import { NIGHTS, ORDINARY_NIGHTS, situations } from '../goals.ts';
 import { observed } from '../observations.ts';
 import { waitedOut } from '../strikes.ts';
-import { hasGainedDigit } from './counter.ts';
+import { hasGainedDigit, runsToNextDigit } from './counter.ts';
 import { Repository } from './repository.ts';
 import { Runs } from './runs.ts';
 
@@ -78,7 +78,10 @@ class Coverage {
     if (this.#neighbour) context.saw(situations.neighbour, this.#neighbour);
     if (finished > ORDINARY_NIGHTS && this.#runs.isCalm) context.saw(situations.ordinary);
     if (finished >= NIGHTS) context.saw(situations.nights);
-    if (hasGainedDigit(this.#repository.ids.slice(-3, -1))) context.saw(situations.digit);
+    const { ids } = this.#repository;
+    // Most jobs name their backups by date, and a report must not say that their nights have missed their aim.
+    const hasNoCounter = finished >= NIGHTS && this.#runs.isCalm && runsToNextDigit(ids.slice(-NIGHTS)) === undefined;
+    if (hasNoCounter || hasGainedDigit(ids.slice(-3, -1))) context.saw(situations.digit);
   }
 
   #ran(): void {

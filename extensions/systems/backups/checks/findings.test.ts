@@ -52,6 +52,14 @@ describe.runIf((await allowsFence()) && !(await straceObstacle()))(
       },
     );
 
+    test('do not say that nights have missed their aim if the ids have no counter', async () => {
+      const backup = 'cd $BACKUP_DIR; tar -cf $(date +%F) -C $SOURCE .; ls | head -n -1 | xargs -r rm';
+      expect(await checked({ ...archiveJob(), backup }, ['nights'])).toMatchObject({
+        verdict: 'conforms',
+        unproven: [],
+      });
+    });
+
     test('do not blame the clock for the clean-up of a job that follows it', async () => {
       const backup = 'cd $BACKUP_DIR; rm -f *; tar -cf $(date +%F) -C $SOURCE .';
       const message = await outcomeOf({ ...archiveJob(), keepDaily: 3, backup }, 'night after night');
