@@ -170,6 +170,14 @@ export function fixedChanges(source: string, chain = 1): NightlyChanges {
   return source === 'folder' ? fixedFiles(Math.max(2, chain)) : fixedRows;
 }
 
+/** A tool that knows only tables may fail on these at every run, and that would hide what it does to the values. */
+const besideTables: readonly DatabaseObject[] = ['sequence', 'view', 'trigger', 'routine', 'schema'];
+
+/** The first night of a database, without all that is no table. */
+export const onlyTables: NightlyChanges = fixedRows
+  .slice(0, 1)
+  .map((changes) => changes.filter((change) => change.is !== 'object' || !besideTables.includes(change.object)));
+
 /** What else than its sort can be wrong with data. Each has a scenario and a finding of its own, so that none hides another. */
 export const dataTraits = ['large', 'old', 'databases'] as const;
 

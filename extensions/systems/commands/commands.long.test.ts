@@ -122,6 +122,12 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     ]);
   });
 
+  test('that never syncs is told so, and gets no story of two crashes', async () => {
+    const store = { ...sound, setup: 'touch "$DATA/ids"', write: eachLine('rm -f idle; echo $id >>ids; : >idle') };
+    const { violations } = await play({ ...store, read: "grep -ax 'w[0-9]*' ids || :" }, crashPoints);
+    expect(violations).toMatchObject([{ advice: expect.stringContaining('before a write is acknowledged, sync') }]);
+  });
+
   test('with a budget need keep only its older writes', async () => {
     const append = `exec 3>>ids; ${eachLine('echo "[$id]" >&3')}`;
     const store = { ...sound, read: "grep -aoP '\\[\\Kw\\d+(?=])' ids", budget: { lostMs: 2000 } };

@@ -179,14 +179,16 @@ class CrashSearch {
       if (outcomes.size === FIRST_STATES && reasonToLeave() !== undefined) break;
       await tryOne(nth);
     }
+    // Single crashes come first, or a store that syncs nothing would be blamed for its recovery. A replay has its own aim.
+    const followedAtOnce = this.options.form === undefined ? 0 : wanted;
     for (let nth = 0; nth < required; nth += 1) {
       if (nth >= wanted && this.#isReplayed) return undefined;
       const reason = nth === Math.max(wanted, suspects + FIRST_STATES) ? reasonToLeave() : undefined;
       if (reason !== undefined) return reason;
       if (!outcomes.has(nth)) await tryOne(nth);
-      if (nth < wanted && toFollow.includes(nth)) await follow(nth);
+      if (nth < followedAtOnce && toFollow.includes(nth)) await follow(nth);
     }
-    for (const nth of toFollow) if (nth >= wanted && !this.#isReplayed) await follow(nth);
+    for (const nth of toFollow) if (nth >= followedAtOnce && !this.#isReplayed) await follow(nth);
     const endMs = performance.now() + ms;
     for (let nth = required; nth < states && hasTimeUntil(endMs) && !this.#isReplayed; nth += 1) await tryOne(nth);
     return undefined;

@@ -193,6 +193,13 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
       keysWith('sqlite3 $SOURCE .dump | grep -v quoted | sqlite3 .new'),
       /the table other_text lacks 1 of 4 rows, such as "it's .* and;\\n-- on/,
     ],
+    [
+      'only tables',
+      keysWith(
+        'sqlite3 $SOURCE .dump >.sql; if grep -q VIEW .sql; then exit 1; fi; grep -v quoted .sql | sqlite3 .new',
+      ),
+      /the table other_text lacks 1 of 4 rows/,
+    ],
     ['a rotation', { ...sound, source: 'file' }, /say `source: sqlite`/],
   ])('in "%s" (%#)', async (scenario, keys, outcome) => {
     expect(await outcomeOf(keys, scenario)).toMatch(outcome);
