@@ -53,6 +53,10 @@ function failing(what: string): (error: unknown) => never {
   };
 }
 
+function adviceToSkip(name: string, nodes: readonly string[]): string {
+  return nodes.includes(name) ? '' : ` (if the cluster does not need ${name}, list it under skip in x-tabletproof)`;
+}
+
 /**
  * The kit's image. It is built once for each Dockerfile and base, and stays in the engine.
  * @throws TargetError if it cannot be built.
@@ -93,7 +97,7 @@ async function withDockerfile(
 /** The user's tags and caches are left alone: the image gets a name of the kit's, and goes when the kit ends. */
 async function build(
   engine: Engine,
-  { files, project }: DeclaredCluster,
+  { files, project, nodes }: DeclaredCluster,
   lease: Lease,
   name: string,
   service: Service,
@@ -106,7 +110,7 @@ async function build(
       secrets: project.secrets ?? {},
     };
     return engine.compose({ name: lease.name, file, folder: files.folder }, 'build');
-  }).catch(failing(`the image of ${name} cannot be built`));
+  }).catch(failing(`the image of ${name} cannot be built${adviceToSkip(name, nodes)}`));
   return image;
 }
 
@@ -117,13 +121,10 @@ async function pull(
   { image, platform, pull_policy }: Service,
 ) {
   const missing = `the image ${image} of ${name} is not in the engine`;
-  const advice = nodes.includes(name)
-    ? ''
-    : ` (if the cluster does not need ${name}, list it under skip in x-tabletproof)`;
   if (pull_policy === 'never') throw new TargetError('unable', `${missing}, and its pull_policy is never`);
   await engine
     .compose({ name: 'tabletproof', file: { services: { pulled: { image, platform } } }, folder: files.folder }, 'pull')
-    .catch(failing(`${missing}, and cannot be pulled${advice}`));
+    .catch(failing(`${missing}, and cannot be pulled${adviceToSkip(name, nodes)}`));
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { mapTexts } from './references.ts';
 import { unsafeSettings } from './safety.ts';
-import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong } from './servers.ts';
+import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong, uses } from './servers.ts';
 import { isApplication, type SeenStore, storesIn } from './stores.ts';
 import { switchoverFor } from './switchovers.ts';
 import { type CachedServiceView, imageName, viewOf } from './view.ts';
@@ -110,6 +110,7 @@ function withDependencies(project: Project, names: readonly string[]): ReadonlyS
 /**
  * The kit's client takes the place of the application, which seldom starts without the rest of its world. A cluster may
  * be formed by any service that is not plainly something else, whereas one node needs at most a job in its own image.
+ * Replicas that follow by their own settings need no service that names none of the nodes.
  */
 function skipGuess(project: Project, { store, stores, others }: Choice, needed: readonly string[]): Guesses {
   const { nodes, protocol } = store;
@@ -125,10 +126,13 @@ function skipGuess(project: Project, { store, stores, others }: Choice, needed: 
   const isWaitedFor = ({ name }: CachedServiceView) => others.some(({ service }) => name in (service.depends_on ?? {}));
   const isPlainApplication = (view: CachedServiceView): boolean =>
     isApplication(view) && !isOfStore(view) && Boolean(view.service.ports?.length) && !isWaitedFor(view);
+  const formsItself = nodes.filter((node) => !followsBySettings(node)).length === 1;
+  const isStranger = (view: CachedServiceView): boolean =>
+    !isOfStore(view) && !nodes.some((node) => uses(view, node) || view.texts.some((text) => namesHost(text, node)));
   const isNeedless = (view: CachedServiceView): boolean =>
     isOtherStore(view) ||
     view.isLabelled(/backup|dump|restore/) ||
-    (isSingle ? !isOfStore(view) : isPlainApplication(view));
+    (isSingle ? !isOfStore(view) : isPlainApplication(view) || (formsItself && isStranger(view)));
   const required = withDependencies(project, [...nodes.map(({ name }) => name), ...needed]);
   const skipped = others.filter(
     (each) =>

@@ -39,6 +39,16 @@ test.each<[string, Services, object]>([
     { client: 'postgres', nodes: ['db'], skip: ['web', 'jobs', 'pages'] },
   ],
   [
+    'replicas that need no other service',
+    {
+      php: { image: 'php' },
+      watcher: { image: 'watcher', ...using('main') },
+      main: { image: 'redis' },
+      copy: { image: 'redis', command: ['redis-server', '--slaveof', 'main', '6379'] },
+    },
+    { nodes: ['main', 'copy'], skip: ['php'] },
+  ],
+  [
     'a second database',
     { 'keycloak-db': { image: 'postgres' }, keycloak: { image: 'keycloak', ...using('keycloak-db') }, web, db },
     { nodes: ['db'], skip: ['keycloak-db', 'keycloak', 'web'] },
