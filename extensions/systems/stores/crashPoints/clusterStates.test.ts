@@ -76,3 +76,21 @@ test('the kill just after a file was emptied comes before all other states', () 
   const [first] = clusterStates([disk], choice).states;
   expect(first?.crashes).toMatchObject([{ after: 4, loss: { rule: 'nothing' } }]);
 });
+
+test('a store that starts slowly is still killed after the changes that are new to a disk, the latest first', () => {
+  const sender = diskOf(
+    'follower',
+    'create copy',
+    'create log',
+    'write log 0 x',
+    'nothing',
+    'nothing',
+    'write log 1 y',
+  );
+  const receiver = diskOf('follower', 'create log', 'nothing', 'write log 0 x', 'create copy', 'write copy 0 x');
+  const { states, leastKills } = clusterStates([sender, receiver], choice);
+  expect(leastKills.slice(0, 2).map((nth) => states[nth])).toMatchObject([
+    { focus: 1, crashes: [{}, { after: 4, loss: { rule: 'nothing' } }] },
+    { focus: 1, crashes: [{}, { after: 3, loss: { rule: 'nothing' } }] },
+  ]);
+});

@@ -14,7 +14,7 @@ import { grouped } from '../../../../model/util/lists.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
 import { type CrashState, type CrashStates, crashStates, type Operation } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
-import { killsAfterChanges, killsAmidChanges, powerLossesAmong } from './followUps.ts';
+import { killsAfterChanges, killsAfterNewChanges, killsAmidChanges, powerLossesAmong } from './followUps.ts';
 import { safeTimes } from './idSearch.ts';
 import type { ClusterState, RecordedDisk } from './instant.ts';
 
@@ -22,6 +22,8 @@ import type { ClusterState, RecordedDisk } from './instant.ts';
 const MOST_SUSPECTS = 2;
 /** How many of the kills that follow the destruction of data are tried before them. */
 const MOST_DESTRUCTIONS = 4;
+/** How many kills are tried in a search for which the store starts too slowly. */
+const LEAST_KILLS = 12;
 /** How many states of the form that was asked for are tried first. */
 const MOST_WANTED = 20;
 /** The sorts of loss. A kill is by far the likeliest to happen, and the others come by how often they show a flaw. */
@@ -136,13 +138,17 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
   const kills = killsAfterChanges(disks, choice);
   const amid = killsAmidChanges(disks, choice);
-  const wanted = [...kills, ...amid, ...ordered].filter(({ form }) => form === choice.form).slice(0, MOST_WANTED);
+  const late = killsAfterNewChanges(disks, choice);
+  const wanted = [...kills, ...amid, ...late, ...ordered]
+    .filter(({ form }) => form === choice.form)
+    .slice(0, MOST_WANTED);
   const first = choice.isKillOnly ? [] : suspects(disks, found, choice);
   const destructive = killsAfterDestruction(disks, kills, choice);
   const leading = new Set([...destructive, ...first, ...wanted]);
   const states = [...new Set([...leading, ...ordered])];
   const firstRound = new Set([...leading, ...ordered.slice(0, forms.length)]).size;
-  const withKills = [...new Set([...states, ...kills, ...amid])];
+  const least = late.slice(0, LEAST_KILLS);
+  const withKills = [...new Set([...states, ...kills, ...amid, ...least])];
   const followed = new Set([...wanted, ...inTurns([kills, powerLossesAmong(disks, states.slice(0, firstRound))])]);
   return {
     states: withKills,
@@ -152,6 +158,7 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
     forms: forms.length + destructive.length,
     firstRound,
     kills: [...new Set([...destructive, ...amid, ...kills])].map((state) => withKills.indexOf(state)),
+    leastKills: least.map((state) => withKills.indexOf(state)),
     toFollow: [...followed].flatMap((state) => (state.withoutLeader ? [] : withKills.indexOf(state))),
   };
 }

@@ -45,6 +45,25 @@ export function killsAfterChanges(
     .map(({ untilMs, ...kill }) => ({ ...instantOf(disks, untilMs, 'nothing'), ...kill }));
 }
 
+/**
+ * A kill after the first change of each sort on each disk, the latest first. What a disk does only late in a recording
+ * belongs to what that is about, such as taking a snapshot in, whereas the early changes are those of every start.
+ */
+export function killsAfterNewChanges(disks: readonly RecordedDisk[], { sinceMs }: Choice): readonly ClusterState[] {
+  const kills = disks.flatMap(({ model: { recording }, role }, focus) =>
+    distinctBy(recording.operations.filter(isChange), callOf).map((operation) => ({
+      focus,
+      untilMs: recording.operations[recording.operations.indexOf(operation) + 1]?.endedMs ?? Number.POSITIVE_INFINITY,
+      changedMs: operation.endedMs,
+      form: `${role}: killed after the first ${callOf(operation)}`,
+    })),
+  );
+  return kills
+    .filter(({ untilMs }) => untilMs > sinceMs)
+    .sort((one, other) => other.changedMs - one.changedMs)
+    .map(({ untilMs, focus, form }) => ({ ...instantOf(disks, untilMs, 'nothing'), focus, form }));
+}
+
 /** Two successive kills between like calls. If several such calls write one record, one of the kills tears it. */
 export function killsAmidChanges(disks: readonly RecordedDisk[], { sinceMs }: Choice): readonly ClusterState[] {
   const kills = disks.flatMap(({ model, role }, focus) =>

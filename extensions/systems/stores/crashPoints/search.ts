@@ -184,7 +184,10 @@ class CrashSearch {
     for (let nth = 0; nth < required; nth += 1) {
       if (nth >= wanted && this.#isReplayed) return undefined;
       const reason = nth === Math.max(wanted, suspects + FIRST_STATES) ? reasonToLeave() : undefined;
-      if (reason !== undefined) return reason;
+      if (reason !== undefined) {
+        for (const kill of recorded.leastKills) await tryOne(kill);
+        return reason;
+      }
       if (!outcomes.has(nth)) await tryOne(nth);
       if (nth < followedAtOnce && toFollow.includes(nth)) await follow(nth);
     }

@@ -59,6 +59,7 @@ const NO_STATES = {
   suspects: 0,
   wanted: 0,
   kills: [],
+  leastKills: [],
   toFollow: [],
   withLostPage: 0,
   failures: [],

@@ -83,6 +83,8 @@ export interface Summary {
   readonly wanted: number;
   /** The kills after each sort of change. Most lie beyond the states that `states` counts. */
   readonly kills: readonly number[];
+  /** The few kills that are tried even if the store starts too slowly for the rest. They lie beyond those states too. */
+  readonly leastKills: readonly number[];
   /** The states on which the store must also take writes. Some are kills beyond those that `states` counts. */
   readonly toFollow: readonly number[];
   /** Whether commands run on the folders in the place of servers, so that each read is a start. */
