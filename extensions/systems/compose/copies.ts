@@ -1,5 +1,6 @@
 /** Decides how many copies of a cluster run side by side. A run mostly waits, so several fit on few processors. */
 
+import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { fixedNetworks } from './copy/rewrite.ts';
 import type { Blueprint } from './stack.ts';
@@ -14,10 +15,24 @@ export interface Processors {
   readonly load: number;
 }
 
+const LOAD_FILE = '/proc/loadavg';
+
+/**
+ * How many processes run or wait. The average stays high for a minute after a build or an earlier run has ended, so
+ * the present number counts if it is lower.
+ * @param ofLinux the text of its file, whose fourth word begins with that number.
+ */
+export function busyProcesses(average: number, ofLinux = ''): number {
+  const [, present] = /(\d+)\/\d+/.exec(ofLinux) ?? [];
+  return present === undefined ? average : Math.min(average, Number(present));
+}
+
+const busyAtStart = busyProcesses(loadavg()[0] ?? 0, existsSync(LOAD_FILE) ? readFileSync(LOAD_FILE, 'utf8') : '');
+
 /** It is measured once, before the kit's own copies add to the load. */
 const atStart: Processors = {
   usable: availableParallelism(),
-  load: (loadavg()[0] ?? 0) / Math.max(1, cpus().length),
+  load: busyAtStart / Math.max(1, cpus().length),
 };
 
 /** On a machine that is short of processors, the copies would slow each other's recovery down. */
