@@ -3,7 +3,16 @@
  * must neither wait for that nor lose the failure to an interruption.
  */
 
-import { addSummaries, byCause, type CaseFinding, type CaseResult, isSameKind } from './result.ts';
+import {
+  addSummaries,
+  breaking,
+  byCause,
+  type CaseFinding,
+  type CaseResult,
+  isSameKind,
+  outranks,
+  propertiesBrokenBy,
+} from './result.ts';
 import type { RunSummary } from './summary.ts';
 import type { CaseFailure } from './target.ts';
 
@@ -27,8 +36,10 @@ export function withOngoing<Case, F extends CaseFailure>(
   for (const shown of ongoing.values()) {
     addSummaries(sum, shown);
     for (const found of shown.findings) {
-      const others = findings.filter(({ failure }) => !isSameKind(failure, found.failure));
-      if (findings.every((each) => others.includes(each) || each.status !== 'violation')) findings = [...others, found];
+      const kept = findings.find(({ failure }) => isSameKind(failure, found.failure));
+      const others = findings.filter((each) => each !== kept);
+      if (kept?.status !== 'violation') findings = [...others, found];
+      else if (outranks(found.failure, kept)) findings = [...others, breaking(found, propertiesBrokenBy(kept))];
     }
   }
   return { ...sum, findings: [...byCause(findings)] };

@@ -10,6 +10,7 @@ import {
   type CaseFinding,
   type FindingStatus,
   isSameKind,
+  outranks,
   precedenceOf,
   propertiesBrokenBy,
 } from './result.ts';
@@ -110,8 +111,12 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
 
   /** A run that was cut short may have seen only the beginning of a violation that is known, and call it something else. */
   #telling({ failures }: Checked<F>, wasCutShort: boolean): readonly F[] {
-    const violated = wasCutShort ? this.withStatus('violation').map(({ failure }) => failure.property) : [];
-    return failures.filter(({ property }) => !violated.includes(property));
+    const violations = wasCutShort ? this.withStatus('violation') : [];
+    return failures.filter(
+      (failure) =>
+        violations.every((known) => known.failure.property !== failure.property) ||
+        violations.some((known) => outranks(failure, known)),
+    );
   }
 
   /** A finding that is decided stays as it is, since it may be being shrunk. */
@@ -177,8 +182,7 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
     if (kept.status !== found.status) return kept.status !== 'violation';
     if (!kept.failure.mustRecur !== !found.failure.mustRecur && kept.status === 'untried')
       return !found.failure.mustRecur;
-    const lead = precedenceOf(kept) - precedenceOf(found);
-    if (lead !== 0) return lead > 0 && kept.repetition === undefined;
+    if (precedenceOf(found) !== precedenceOf(kept)) return outranks(found.failure, kept);
     // A fixed case was made to fail reliably, while a smaller generated one may need its timing.
     if (kept.run === 0 && found.run > 0 && (this.#context.target.attempts ?? 1) > 1) return false;
     return kept.repetition === undefined && found.foundSize < kept.foundSize;

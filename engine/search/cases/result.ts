@@ -179,6 +179,12 @@ export function precedenceOf({ failure }: CaseFinding): number {
   return failure.precedence ?? 0;
 }
 
+/** Whether a failure takes the place of a finding, as the graver one of its kind. One that was repeated keeps its place. */
+export function outranks(failure: CaseFailure, kept: CaseFinding): boolean {
+  const isGraver = (failure.precedence ?? 0) < precedenceOf(kept);
+  return isGraver && isSameKind(failure, kept.failure) && kept.repetition === undefined;
+}
+
 /** What the shards of a search have shown together. They come in their order, since the first has the goals. */
 export function mergeResults<Case, F extends CaseFailure>(shards: readonly CaseResult<Case, F>[]): CaseResult<Case, F> {
   const sum: CaseResult<Case, F> = { ...emptyResult(), goals: shards[0]?.goals ?? [] };

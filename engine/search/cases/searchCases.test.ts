@@ -143,6 +143,32 @@ test('bail ends the other lanes, which add no second finding of the property', a
   expect(findings).toMatchObject([{ scenario: [1] }]);
 });
 
+test('a graver failure of a known kind is told while its case runs, and outlives an interruption', async () => {
+  const user = new AbortController();
+  const told: (number | undefined)[] = [];
+  const run: Target['run'] = async ([precedence], { onFailure }) => {
+    if (precedence === 6) return true;
+    onFailure?.(true);
+    user.abort();
+    return true;
+  };
+  const check: Target['check'] = ([precedence]) => ({
+    exercised: {},
+    failures: [{ property: 'P-1', kind: 'lost', message: '', precedence }],
+  });
+  const { findings } = await searched(
+    { ...sound, run, check },
+    {
+      stored: [[6], [2]],
+      shrinkExecutions: 0,
+      signal: user.signal,
+      onProgress: (soFar) => user.signal.aborted || told.push(soFar.findings[0]?.failure.precedence),
+    },
+  );
+  expect.soft(told.at(-1)).toBe(2);
+  expect(findings).toMatchObject([{ scenario: [2] }]);
+});
+
 test('what was not seen is listed, and an optional goal decides nothing once its case has run', async () => {
   const evidenceOf = (each: number) => ({ situation: `saw ${each}`, file: 'history', lines: [each] });
   const check: Target['check'] = (numbers) => ({
