@@ -25,8 +25,8 @@ function start(): { readonly code: number | null; readonly out: string; readonly
 }
 
 test('a clone always runs what its sources say now', { tags: 'long' }, () => {
-  for (const tool of ['tools/build.js', 'tools/link.js', 'tools/bundle.js', 'tools/precompile.js', 'tools/trim.js'])
-    cpSync(join(root, tool), join(folder, tool));
+  for (const tool of readdirSync(join(root, 'tools')).filter((name) => name.endsWith('.js')))
+    cpSync(join(root, 'tools', tool), join(folder, 'tools', tool));
   expect(start()).toMatchObject({ code: 78, err: 'tabletproof: run `npm ci` in this clone first\n' });
   mkdirSync(join(folder, 'node_modules'));
   for (const name of ['typescript', 'rolldown', '@jridgewell'])
@@ -57,7 +57,7 @@ test('a package that was installed without being built says how it is installed'
 });
 
 test.each([
-  ['cli/targets/commandLine', "argvOf('')", 'must be followed by a command'],
+  ['adapters/stdio/commandLine', "argvOf('')", 'must be followed by a command'],
   ['engine/campaign/modelRun/commands', 'modelCommands({ capabilities: new Set() })', 'fc.commands needs a system'],
 ])('a stack trace names the line in %s.ts', { tags: 'long' }, (module, call, message) => {
   const line =

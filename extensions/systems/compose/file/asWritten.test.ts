@@ -50,7 +50,7 @@ test('a value from an env_file comes from .env, or else from its service', () =>
   const written = { db: { env_file: '.env' }, backup: { env_file: 'backup.env' } };
   const { block } = proposed(written, { db, backup }, 'POSTGRES_DB=shop\n');
   expect(parse(block)['x-tabletproof'].backup.restore).toContain(
-    `-U '{{backup.env.PGUSER}}' -d '${variable('POSTGRES_DB')}'`,
+    `-U '{{db.env.POSTGRES_USER}}' -d '${variable('POSTGRES_DB')}'`,
   );
 });
 
