@@ -61,7 +61,10 @@ export function seededFor(seed: number, source: string, nth: number): Random {
   return sourceOf(chanceFor(seed, source, nth));
 }
 
-/** The same, as arbitraries take it. The opening runs take the seed as it is, so that short campaigns stay as they were released. */
+/**
+ * The same, as arbitraries take it. The opening runs take the seed as it is. The gate's fixed list of scenarios begins with them, and
+ * may change only together with a run on a real frontend.
+ */
 export function chanceFor(seed: number, source: string, nth: number): fc.Random {
   const letters = source === 'opening' ? [] : [...source];
   const own = letters.reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
