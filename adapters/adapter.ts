@@ -7,6 +7,7 @@ import type { Details } from './contract/details.ts';
 import type { Surroundings } from './contract/guards.ts';
 import type { Handover, HandoverRequest } from './contract/handover.ts';
 import type { Inspection, TrailReader } from './contract/inspection.ts';
+import type { Happening } from './contract/interleaving.ts';
 import type { LawCall } from './contract/laws.ts';
 import type { Observation } from './contract/observation.ts';
 import type { Transcript } from './contract/transcript.ts';
@@ -42,6 +43,8 @@ export interface AsyncSession {
   prepare?(command: Command): Promise<void>;
   apply(command: Command, choices: readonly number[]): Promise<Outcome>;
   observe(): Promise<Observation>;
+  /** Asked after `apply` has failed: what had happened by then among the commands that it has begun. */
+  unfinished?(): readonly Happening[];
   /**
    * Says that exactly these commands will be applied, with one look before the first and after each, unless the session ends early.
    * The target may then carry out several before the first of them is judged.

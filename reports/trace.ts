@@ -22,7 +22,7 @@ export function traceBlocks(
   if (evidence.form === 'law') return [evidence.calls.map((call) => callLine(call, style)).join('\n')];
   const { topology, commands } = evidence.scenario;
   const steps = toldSteps(evidence).map((step, nth) => abridged(step, nth + 1, style.changes, weigh));
-  const races = racesIn(evidence.trace).map(
+  const races = racesIn(evidence).map(
     (race) =>
       `Timeline:\n\n${raceLines(race)
         .map((line) => `- ${style.text(line)}`)

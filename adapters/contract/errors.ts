@@ -1,4 +1,5 @@
 import type { Stack } from './inspection.ts';
+import type { Happening } from './interleaving.ts';
 
 /** Why a conversation with a target ended without an answer that can be judged. */
 export type TargetFault = 'unreachable' | 'refusedLogin' | 'disconnected' | 'timeout' | 'nonsense' | 'unable';
@@ -57,10 +58,13 @@ export class Breakdown extends TargetError {
   /** The same for every instance of one bug: it has no ids, times or line numbers. */
   readonly kind: string;
   readonly stacks: readonly Stack[];
+  /** On a simulated clock: what had happened among the commands that were under way. */
+  readonly unfinished: readonly Happening[];
 
-  constructor(kind: string, message: string, stacks: readonly Stack[] = []) {
+  constructor(kind: string, message: string, stacks: readonly Stack[] = [], unfinished: readonly Happening[] = []) {
     super('unable', message);
     this.kind = kind;
     this.stacks = stacks;
+    this.unfinished = unfinished;
   }
 }

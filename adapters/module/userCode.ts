@@ -3,6 +3,7 @@ import {
   type Adapter,
   type AsyncAdapter,
   type AsyncSession,
+  Breakdown,
   type Observation,
   type SyncAdapter,
   type SyncSession,
@@ -141,7 +142,12 @@ function asyncSession(session: AsyncSession, { calls, strays, closer, isRealTime
     prepare: (command) => calls.make(`prepare ${command.do}`, () => session.prepare?.(command)),
     apply: async (command, choices) => {
       const waitMs = isRealTime && command.do === 'advance' ? 1000 * command.seconds : 0;
-      return ended(await calls.make(`apply ${command.do}`, () => session.apply(command, choices), { waitMs }));
+      try {
+        return ended(await calls.make(`apply ${command.do}`, () => session.apply(command, choices), { waitMs }));
+      } catch (error) {
+        if (!(error instanceof Breakdown)) throw error;
+        throw new Breakdown(error.kind, error.message, error.stacks, session.unfinished?.());
+      }
     },
     observe: async () => {
       await strays.expectNone();

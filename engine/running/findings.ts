@@ -89,6 +89,8 @@ export interface Witness {
   readonly scenario: Scenario;
   readonly trace: readonly TraceStep[];
   readonly timeline?: Timeline;
+  /** If the system broke down: what had happened among the commands that follow the trace. */
+  readonly unfinished?: readonly Happening[];
 }
 
 /** One step of the narrated trace. */

@@ -1,4 +1,4 @@
-import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
+import { type Adapter, Breakdown, type Happening, type SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { interruption } from '../search/budget.ts';
 import type { Judge } from './checker/judge.ts';
@@ -11,19 +11,31 @@ import { traceStepOf } from './traceStep.ts';
 
 /** A timeline covers so many commands at the end of a scenario. */
 const STEPS_KEPT = 300;
+/** A command that hangs may set timers without end. */
+const HAPPENINGS_KEPT = 100;
+
+type Seen = Witness & { readonly timeline: Timeline };
 
 /** Runs a scenario and notes all that a client sees; the judge keeps what it finds. A target that breaks off leaves what was seen. */
 export async function witness(
   adapter: Adapter,
   scenario: Scenario,
   judge: Judge,
-): Promise<Required<Witness> & { readonly interrupted?: Execution['interrupted'] }> {
+): Promise<Seen & { readonly interrupted?: Execution['interrupted'] }> {
   const { trace, samples, onStep } = notes(scenario);
-  const interrupted = await interruption(() => runOn(adapter, scenario, judge, onStep));
+  let unfinished: readonly Happening[] = [];
+  const interrupted = await interruption(() =>
+    runOn(adapter, scenario, judge, onStep).catch((error: unknown) => {
+      if (error instanceof Breakdown)
+        unfinished = error.unfinished.slice(0, HAPPENINGS_KEPT).map((each) => ({ ...each }));
+      throw error;
+    }),
+  );
   if (adapter.mode === 'sync' && interrupted === undefined)
     return { scenario, trace, timeline: probedTimeline(adapter, scenario, samples) };
   const clock = adapter.capabilities.has('virtualTime') ? {} : ({ isRealTime: true } as const);
-  return { scenario, trace, timeline: { ...timelineOf(samples, false), ...clock }, interrupted };
+  const timeline = { ...timelineOf(samples, false), ...clock };
+  return { scenario, trace, timeline, ...(unfinished.length > 0 && { unfinished }), interrupted };
 }
 
 /**
@@ -31,12 +43,7 @@ export async function witness(
  *
  * @param isFine whether to look into the commands that wait.
  */
-export function witnessSync(
-  adapter: SyncAdapter,
-  scenario: Scenario,
-  judge: Judge,
-  isFine?: boolean,
-): Required<Witness> {
+export function witnessSync(adapter: SyncAdapter, scenario: Scenario, judge: Judge, isFine?: boolean): Seen {
   const { trace, samples, onStep } = notes(scenario);
   runSync(adapter, scenario, judge, onStep);
   return { scenario, trace, timeline: probedTimeline(adapter, scenario, samples, isFine) };

@@ -1,18 +1,18 @@
 /** The timeline of commands that overlapped: a column for each command, shaded while that is under way. */
-import type { TraceStep } from '../../engine/index.ts';
+import type { Witness } from '../../engine/index.ts';
 import { timed } from '../../model/commands/timing.ts';
 import { narrate } from '../narrate.ts';
 import { type Race, racesIn } from '../story/races.ts';
 import { plain } from '../text.ts';
 import { type Content, html, type Markup } from './markup.ts';
 
-export function raceTables(trace: readonly TraceStep[]): Content {
-  return racesIn(trace).map((race) => raceTable(race, trace));
+export function raceTables(seen: Witness): Content {
+  return racesIn(seen).map((race) => raceTable(race, seen));
 }
 
-function raceTable({ steps, events }: Race, trace: readonly TraceStep[]): Markup {
+function raceTable({ steps, events }: Race, { scenario }: Witness): Markup {
   const heads = steps.map((step) => {
-    const command = trace[step - 1]?.command;
+    const command = scenario.commands[step - 1];
     return html`<th scope="col">${step}. ${command && plain(narrate(timed(command, {})))}</th>`;
   });
   const isUnderWay = (step: number, row: number): boolean =>

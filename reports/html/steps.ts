@@ -42,7 +42,7 @@ export function stepList(seen: Witness, course: Course | undefined, topic: Topic
   });
   const left = shown.reduce((rest, { first, last }) => rest - (last - first + 1), commands.length);
   return html`<p class="soft" id="${id}-step-0">At the start: ${topologyLine(topology, plainStyle)}.
-    ${left > 0 && `${counted(left, 'earlier step')} can be found in trace.md.`}</p><ol class="steps">${items}</ol>${raceTables(seen.trace)}`;
+    ${left > 0 && `${counted(left, 'earlier step')} can be found in trace.md.`}</p><ol class="steps">${items}</ol>${raceTables(seen)}`;
 }
 
 /** Names the waits that were joined, with an anchor for each, since the timeline links to single steps. */

@@ -33,7 +33,7 @@ export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] 
     cluster:
       form === 'full' && evidence.form === 'scenario' ? [topologyLine(evidence.scenario.topology, plainStyle)] : [],
     steps: stepLines(story),
-    timeline: evidence.form === 'law' ? [] : racesIn(evidence.trace).flatMap(raceLines),
+    timeline: evidence.form === 'law' ? [] : racesIn(evidence).flatMap(raceLines),
     stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],

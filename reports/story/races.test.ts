@@ -5,7 +5,8 @@ import { withUserCode } from '../../adapters/module/userCode.ts';
 import { asyncStore } from '../../adapters/testing/racy/adapter.ts';
 import type { Build } from '../../adapters/testing/racy/build.ts';
 import { Rotation } from '../../adapters/testing/racy/snapshots.ts';
-import { executeScenario, runCampaign } from '../../engine/index.ts';
+import { Tables } from '../../adapters/testing/racy/tables.ts';
+import { executeScenario, newJudge, runCampaign, witness } from '../../engine/index.ts';
 import { testCampaign, testScenario } from '../../engine/testing/index.ts';
 import { crash, createTable, load, query, snapshotsOff, wait } from '../../model/commands/script.ts';
 import { timed } from '../../model/commands/timing.ts';
@@ -31,7 +32,7 @@ test('a timeline says what began, where it waited, and what came in between', as
     meanwhile(crash('b2'), 0),
   );
   expect(failures).toMatchObject([{ property: 'WQ-3', index: 1 }]);
-  expect(racesIn(trace).flatMap(raceLines)).toEqual([
+  expect(racesIn({ trace }).flatMap(raceLines)).toEqual([
     expect.stringMatching(/^at 0 ms, step 2 begins and waits 5 ms in sleep \(build.ts:\d+\), from network /),
     'at 0 ms, step 3 begins',
     'at 0 ms, step 4 begins',
@@ -86,7 +87,7 @@ test('what OFF has done at once is its doing, although it still waits when a lat
   expect(trace.flatMap((step) => reachedIn(step) ?? [])).toEqual([
     expect.stringMatching(/^by then, .*(FINISHED|folder)/),
   ]);
-  expect(racesIn(trace).flatMap(raceLines)).toContain('at 0 ms, step 4 begins and answers');
+  expect(racesIn({ trace }).flatMap(raceLines)).toContain('at 0 ms, step 4 begins and answers');
   expect(failures).toEqual([]);
 });
 
@@ -108,7 +109,9 @@ test('after a bail, one lost write is one finding, whichever promises it breaks'
 
 test('a write that awaits a free lock keeps its own waits, although a query begins in the same tick', async () => {
   const { trace } = await run({ locks: true }, load('l1'), meanwhile(query, 0));
-  expect(racesIn(trace).flatMap(raceLines)).toContainEqual(expect.stringMatching(/step 2 (begins and )?waits 5 ms/));
+  expect(racesIn({ trace }).flatMap(raceLines)).toContainEqual(
+    expect.stringMatching(/step 2 (begins and )?waits 5 ms/),
+  );
 });
 
 test('a command that is aimed at a timer of the system shows where it waited, although it was alone', async () => {
@@ -116,8 +119,31 @@ test('a command that is aimed at a timer of the system shows where it waited, al
   const beforeRepair = timed(wait(60_000), { change: 1, offsetMs: -1 });
   const scenario = testScenario([createTable(), ...lagging, beforeRepair, load('l2')]);
   const { trace } = await executeScenario(asyncStore('slots', {}), scenario, properties, profile);
-  expect(racesIn(trace).flatMap(raceLines).slice(0, 2)).toEqual([
+  expect(racesIn({ trace }).flatMap(raceLines).slice(0, 2)).toEqual([
     expect.stringMatching(/^at 0 ms, step 5 begins and waits 5 ms in sleep /),
     "at 1 ms, a timer of the system's own changes its state",
+  ]);
+});
+
+test.each([
+  ['throws', () => Promise.reject(new TypeError('a write is under way'))],
+  ['hangs', () => new Promise<never>(() => undefined)],
+])('a command that %s because it has met another one gets a timeline too', async (_, flaw) => {
+  class Fragile extends Tables {
+    #isWriting = false;
+    override async apply(command: Command) {
+      if (command.do === 'query' && this.#isWriting) await flaw();
+      this.#isWriting = command.do === 'load';
+      return super.apply(command);
+    }
+  }
+  const system = { name: 'mine', fakeTimers: true, capabilities: ['createTable', 'load', 'query'] } as const;
+  const adapter = withUserCode(plainAdapter({ ...system, open: (topology) => new Fragile(topology, {}) }, profile));
+  const judge = newJudge([], profile);
+  const seen = await witness(adapter, testScenario([createTable(), load('l1'), meanwhile(query)]), judge);
+  expect(judge.failures).toMatchObject([{ property: 'EX-2' }]);
+  expect(racesIn(seen).flatMap(raceLines).slice(0, 2)).toEqual([
+    expect.stringMatching(/^at 0 ms, step 2 begins and waits 5 ms in sleep /),
+    'at 0 ms, step 3 begins',
   ]);
 });

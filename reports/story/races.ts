@@ -1,6 +1,6 @@
 /** What reports say of commands that overlap: whether any did, and the timeline of those in a finding. */
 import type { Happening } from '../../adapters/adapter.ts';
-import type { CampaignResult, TraceStep } from '../../engine/index.ts';
+import type { CampaignResult, TraceStep, Witness } from '../../engine/index.ts';
 import { counted } from '../text.ts';
 
 /** One line of a timeline. */
@@ -37,17 +37,26 @@ export function untriedRaceLines({ races }: Pick<CampaignResult, 'races'>): read
 }
 
 /** The races in a trace. A command that was alone counts only if the scenario has aimed it at the system's work, or ends with it. */
-export function racesIn(trace: readonly TraceStep[]): readonly Race[] {
-  return trace.flatMap(({ happenings = [] }, last) => {
-    const count = happenings.filter(({ is }) => is === 'begins').length;
+export function racesIn({ trace, unfinished = [] }: Pick<Witness, 'trace' | 'unfinished'>): readonly Race[] {
+  const finished = trace.flatMap(({ happenings = [] }, last) => {
+    const count = begunIn(happenings);
     const isAimed = trace[last - 1]?.command.timing !== undefined || last === trace.length - 1;
-    if (count === 0 || (count === 1 && !isAimed)) return [];
-    const first = last + 2 - count;
-    return {
-      steps: Array.from({ length: count }, (_, nth) => first + nth),
-      events: abridged(eventsOf(happenings, first)),
-    };
+    return count > 1 || (count === 1 && isAimed) ? raceOf(happenings, last + 2 - count) : [];
   });
+  const hasRaced = begunIn(unfinished) > 1 || unfinished.some(({ is }) => is === 'changes');
+  return hasRaced ? [...finished, raceOf(unfinished, trace.length + 1)] : finished;
+}
+
+function begunIn(happenings: readonly Happening[]): number {
+  return happenings.filter(({ is }) => is === 'begins').length;
+}
+
+/** @param first the number of the command that began first. */
+function raceOf(happenings: readonly Happening[], first: number): Race {
+  return {
+    steps: Array.from({ length: begunIn(happenings) }, (_, nth) => first + nth),
+    events: abridged(eventsOf(happenings, first)),
+  };
 }
 
 /** How far the system has come when a wait for one of its changes ends, since the number of that change tells nobody. */

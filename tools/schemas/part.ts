@@ -1,3 +1,4 @@
+import type { Happening } from '../../adapters/adapter.ts';
 import { type Sent, storedCapabilities, type Transcript } from '../../adapters/adapter.ts';
 import {
   type Counterexample,
@@ -64,14 +65,20 @@ const timeline = open<Omit<Timeline, 'isRealTime'>>({
   aliases: listOf(open({ noun: words, id: words, name: words })),
   isFine: flag,
 });
+const happenings = optional(
+  recorded<readonly Happening[]>('seen/properties/seen/properties/interleaving/properties/happenings'),
+);
 const step = open<TraceStep>({
   command: recorded('command/properties/command'),
   outcome: recorded('command/properties/outcome'),
   nowMs: number,
   changes: texts,
-  happenings: optional(recorded('seen/properties/seen/properties/interleaving/properties/happenings')),
+  happenings,
 });
-const witness = named('witness', open<Witness>({ scenario, trace: listOf(step), timeline: optional(timeline) }));
+const witness = named(
+  'witness',
+  open<Witness>({ scenario, trace: listOf(step), timeline: optional(timeline), unfinished: happenings }),
+);
 const evidence = either(
   both(open<{ form: 'scenario' }>({ form: exactly('scenario') }), witness),
   open<Exclude<Counterexample['evidence'], Witness>>({ form: exactly('law'), calls: listOf(recorded('law')) }),

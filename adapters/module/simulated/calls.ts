@@ -15,6 +15,8 @@ export interface Stage {
   readonly patience: Patience;
   /** Whether the wait before has ended near a change of the system's own, so that even a single command may race with it. */
   readonly isAimed: boolean;
+  /** Is filled while the commands run, so that it is there even if one of them throws or hangs. */
+  readonly happenings: Happening[];
   /** Begins the nth of the commands. */
   apply(command: Command, nth: number): Outcome | Promise<Outcome>;
   /** A copy of an answer, whose form is checked. */
@@ -23,20 +25,18 @@ export interface Stage {
   hasChanged(): Promise<boolean>;
 }
 
-export interface Played {
-  /** Of the commands that were begun. The others have found nothing left to overlap with. */
-  readonly outcomes: readonly Outcome[];
-  readonly happenings: readonly Happening[];
-}
-
 /**
  * Which command the running code belongs to. Only this can tell commands apart that begin in one tick, and then await a promise before
  * their first timer. It slows promises down, so it is on for no others.
  */
 const caller = new AsyncLocalStorage<number>();
 
-/** Plays the first of the commands, and each further one that finds an earlier one still waiting when its turn comes. */
-export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<Played> {
+/**
+ * Plays the first of the commands, and each further one that finds an earlier one still waiting when its turn comes.
+ *
+ * @returns the outcomes of those that were begun. The others have found nothing left to overlap with.
+ */
+export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<readonly Outcome[]> {
   const { clock, patience } = stage;
   const startMs = clock.nowMs;
   let timers = 0;
@@ -70,7 +70,6 @@ export async function play(stage: Stage, commands: readonly TimedCommand[]): Pro
 class Calls {
   readonly #stage: Stage;
   readonly #commands: readonly TimedCommand[];
-  readonly #happenings: Happening[] = [];
   readonly #outcomes: Outcome[] = [];
   readonly #waiting = new Set<number>();
   /** For the timers that the commands have set, directly or through other timers: which command that was. */
@@ -144,9 +143,9 @@ class Calls {
     if (owner === undefined && timer !== undefined && (await this.#stage.hasChanged())) this.#note({ is: 'changes' });
   }
 
-  result(): Played {
+  result(): readonly Outcome[] {
     if (this.#thrown !== undefined) throw this.#thrown.error;
-    return { outcomes: this.#outcomes, happenings: this.#happenings };
+    return this.#outcomes;
   }
 
   #isNextDue(): boolean {
@@ -198,7 +197,7 @@ class Calls {
   }
 
   #noteWait(call: number, delayMs: number, origin: Error): void {
-    this.#happenings.push({
+    this.#stage.happenings.push({
       atMs: this.#stage.clock.nowMs,
       is: 'waits',
       call,
@@ -210,6 +209,6 @@ class Calls {
   }
 
   #note(happening: Pick<Happening, 'is' | 'call'>): void {
-    this.#happenings.push({ atMs: this.#stage.clock.nowMs, ...happening });
+    this.#stage.happenings.push({ atMs: this.#stage.clock.nowMs, ...happening });
   }
 }

@@ -1,7 +1,7 @@
 /** One scenario on a system whose clock is the kit's. */
 import { overlapsAt, timed, timingOf } from '../../../model/commands/timing.ts';
 import type { Advance, Command, Outcome, TimedCommand, Topology } from '../../../model/scenario.ts';
-import { type AsyncSession, type Interleaving, NoAnswer, type Observation } from '../../adapter.ts';
+import { type AsyncSession, type Happening, type Interleaving, NoAnswer, type Observation } from '../../adapter.ts';
 import { wholeOf } from '../../observing/parts.ts';
 import type { WireShown } from '../../stdio/wireTypes.ts';
 import { play } from './calls.ts';
@@ -64,7 +64,10 @@ export async function openSimulated(
 }
 
 /** Where a command waits is followed only once its kind has hung. So the steps up to the first such hang are played again. */
-function withPlacesOfHangs(session: AsyncSession, again: (steps: readonly Step[]) => Promise<Rehearsed>): AsyncSession {
+function withPlacesOfHangs(
+  session: SimulatedSession,
+  again: (steps: readonly Step[]) => Promise<Rehearsed>,
+): AsyncSession {
   const steps: Step[] = [];
   return {
     apply: async (command, choices) => {
@@ -79,6 +82,7 @@ function withPlacesOfHangs(session: AsyncSession, again: (steps: readonly Step[]
       }
     },
     observe: () => session.observe(),
+    unfinished: () => session.unfinished(),
     close: () => session.close(),
   };
 }
@@ -121,6 +125,7 @@ class SimulatedSession implements AsyncSession {
   /** The outcomes of commands that have overlapped with the last one, and that nobody has asked for yet. */
   #ahead: Outcome[] = [];
   #interleaving: Interleaving<Observation> | undefined;
+  #unfinished: readonly Happening[] = [];
   /** What was seen within the last wait, if it has watched for changes. */
   #parts: Observation[] | undefined;
   #seen: Observation | undefined;
@@ -173,6 +178,10 @@ class SimulatedSession implements AsyncSession {
     return interleaving !== undefined && isInterleaved(interleaving, seen) ? { ...seen, interleaving } : seen;
   }
 
+  unfinished(): readonly Happening[] {
+    return this.#unfinished;
+  }
+
   async close(): Promise<void> {
     const clock = this.#clock;
     try {
@@ -208,9 +217,11 @@ class SimulatedSession implements AsyncSession {
     };
     const apply = (command: Command, nth: number) => this.#cluster.apply(command, nth === 0 ? choices : []);
     const { patience, outcomeOf: checked } = this.#system;
-    const stage = { clock: this.#clock, patience, isAimed, apply, checked, hasChanged };
-    const { outcomes, happenings } = await play(stage, commands);
-    const [first = done, ...others] = outcomes;
+    const happenings: Happening[] = [];
+    const stage = { clock: this.#clock, patience, isAimed, happenings, apply, checked, hasChanged };
+    this.#unfinished = happenings;
+    const [first = done, ...others] = await play(stage, commands);
+    this.#unfinished = [];
     this.#ahead = others;
     this.#interleaving = { happenings, looks };
     return first;
