@@ -141,7 +141,7 @@ test.each([
   const adapter = withUserCode(plainAdapter({ ...system, open: (topology) => new Fragile(topology, {}) }, profile));
   const judge = newJudge([], profile);
   const seen = await witness(adapter, testScenario([createTable(), load('l1'), meanwhile(query)]), judge);
-  expect(judge.failures).toMatchObject([{ property: 'EX-2' }]);
+  expect(judge.failures).toMatchObject([{ property: 'EX-2', message: expect.stringContaining('apply query') }]);
   expect(racesIn(seen).flatMap(raceLines).slice(0, 2)).toEqual([
     expect.stringMatching(/^at 0 ms, step 2 begins and waits 5 ms in sleep /),
     'at 0 ms, step 3 begins',

@@ -2,8 +2,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { timed, timingOf } from '../../../model/commands/timing.ts';
 import type { Command, Outcome, TimedCommand } from '../../../model/scenario.ts';
-import { type Happening, NoAnswer } from '../../adapter.ts';
-import { stacksOf } from '../blame.ts';
+import { type Happening, NoAnswer, type TargetError } from '../../adapter.ts';
+import { stacksOf, thrownBy } from '../blame.ts';
 import { OpenWaits } from '../openWaits.ts';
 import type { SimulatedClock, Timer } from './clock.ts';
 import { type Patience, shortPatience } from './patience.ts';
@@ -82,7 +82,7 @@ class Calls {
   #begun = 0;
   /** How often the system has come to rest since the last command began. */
   #turns = 0;
-  #thrown: { readonly error: unknown } | undefined;
+  #thrown: TargetError | undefined;
 
   constructor(stage: Stage, commands: readonly TimedCommand[]) {
     this.#stage = stage;
@@ -144,7 +144,7 @@ class Calls {
   }
 
   result(): readonly Outcome[] {
-    if (this.#thrown !== undefined) throw this.#thrown.error;
+    if (this.#thrown !== undefined) throw this.#thrown;
     return this.#outcomes;
   }
 
@@ -173,12 +173,17 @@ class Calls {
     if (waits !== undefined) this.#openWaits.set(call, waits);
     const send = () => this.#stage.apply(timed(command, {}), call);
     const apply = waits === undefined ? send : () => waits.follow(send);
-    const answer = this.#commands.some((each) => timingOf(each).overlap === 0) ? caller.run(call, apply) : apply();
+    // The kit's own call is that of the first command, which would get the blame for what a later one throws.
     const failed = (error: unknown): void => {
-      this.#thrown ??= { error };
+      this.#thrown ??= thrownBy(`apply ${command.do}`, error);
     };
-    if (answer instanceof Object && 'then' in answer) Promise.resolve(answer).then(answered).catch(failed);
-    else answered(answer);
+    try {
+      const answer = this.#commands.some((each) => timingOf(each).overlap === 0) ? caller.run(call, apply) : apply();
+      if (answer instanceof Object && 'then' in answer) Promise.resolve(answer).then(answered).catch(failed);
+      else answered(answer);
+    } catch (error) {
+      failed(error);
+    }
     return call;
   }
 
