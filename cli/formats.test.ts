@@ -5,7 +5,9 @@ import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { reporterNames } from '../reports/reporters.ts';
+import { documentsWithoutSchema } from '../reports/testing/publishedSchemas.ts';
 import { errorsOf, itfSchema, junitSchema, sarifSchema } from '../reports/testing/schemas.ts';
+import { version } from '../reports/version.ts';
 import { caseTargetFor } from './cases/targets.ts';
 import { exits } from './exits.ts';
 import { parseTarget, targetForms } from './targets/registry.ts';
@@ -56,5 +58,11 @@ test.each([
   expect(errorsOf(sarifSchema(), JSON.parse(read('.sarif')))).toBeNull();
   expect(JSON.parse(read('.sarif')).runs[0].results).not.toEqual([]);
   expect(errorsOf(itfSchema, JSON.parse(read('.itf.json')))).toBeNull();
+  for (const page of pages) expect(read(page), page).toContain(version);
   expect((await run('--shard', '1/1')).code).toBe(has(name, '`--shard`') ? exits.violates : exits.usage);
+  expect(documentsWithoutSchema(out)).toEqual([]);
+});
+
+test('what a confirmation on a real cluster stores has a schema', () => {
+  expect(documentsWithoutSchema('fixtures/staged')).toEqual([]);
 });

@@ -21,3 +21,6 @@ function versionIn(file: URL): string | undefined {
     return undefined;
   }
 }
+
+/** The last line of a page that names the version nowhere else. */
+export const madeBy = `Made by tabletproof ${version}.`;

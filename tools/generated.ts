@@ -11,12 +11,14 @@ import { renderRecognition, renderReleases } from './renderReleases.ts';
 import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
 import { backupJobSchema } from './schemas/backupJob.ts';
+import { caseShardFile } from './schemas/caseShard.ts';
 import { comparisonSchemas } from './schemas/comparison.ts';
 import { composeSchema } from './schemas/compose.ts';
 import { containersSchema } from './schemas/containers.ts';
 import { deviationsSchema } from './schemas/deviations.ts';
 import { explanationSchema } from './schemas/explanation.ts';
 import { faultsSchema } from './schemas/faults.ts';
+import { findingSchemas } from './schemas/finding.ts';
 import { fixtureSchema, lawSchema } from './schemas/fixtures.ts';
 import { historySchema } from './schemas/history.ts';
 import { lawTypesSchema } from './schemas/lawTypes.ts';
@@ -74,6 +76,8 @@ export const generatedPages: readonly GeneratedPage[] = [
   lawTypesSchema,
   oldBugSchema,
   partSchema,
+  caseShardFile,
+  ...findingSchemas,
   recordingSchema,
   reportSchema,
   scenarioSchema,

@@ -22,7 +22,8 @@ import { caseTargetFor } from './targets.ts';
 /** The `kind` of their `shard.json`. */
 export const CASE_SHARD = 'tabletproof-case-shard';
 
-const schema = record({
+/** What that file holds. */
+export const caseShardSchema = record({
   kind: exactly(CASE_SHARD),
   version: exactly(1),
   shard: record({ index: between(1, 9_999), count: between(1, 9_999) }),
@@ -30,10 +31,10 @@ const schema = record({
   content: caseRecordSchema,
 });
 
-type CaseShard = Fitting<typeof schema>;
+type CaseShard = Fitting<typeof caseShardSchema>;
 
 /** The form of that file. */
-export const caseShardFile: FileForm<CaseShard> = { parse: parseJson, check: checkOf(schema.json) };
+export const caseShardFile: FileForm<CaseShard> = { parse: parseJson, check: checkOf(caseShardSchema.json) };
 
 /**
  * Adds what `merge` needs to the report of a shard.

@@ -9,6 +9,7 @@ import { containersFile } from '../../extensions/cluster/containers/file.ts';
 import { acceptedFile } from '../../extensions/compare/files/accepted.ts';
 import { readRecordedBase } from '../../extensions/compare/reports/recordedBase.ts';
 import { readRecording } from '../../extensions/operators/pasted/recording.ts';
+import { storeComparisonSchema } from '../../extensions/systems/changes/storeComparison.ts';
 import { isStoreFile } from '../../extensions/systems/commands/names.ts';
 import { fixtureScheme } from '../../fixtures/caseFixture.ts';
 import { deviationsFile } from '../../fixtures/deviations/read.ts';
@@ -16,7 +17,7 @@ import { faultsFile } from '../../fixtures/faultHooks.ts';
 import { bytesOf } from '../../fixtures/input.ts';
 import { checkCheckpoint, checkShard } from '../../fixtures/parts/checks.ts';
 import { checkReplayable, kindOf } from '../../fixtures/read.ts';
-import { checkComparisonForm, checkExplanationForm, checkReportForm } from '../../fixtures/schemas.ts';
+import { checkComparisonForm, checkExplanationForm, checkOf, checkReportForm } from '../../fixtures/schemas.ts';
 import { holdsHistories } from '../../reports/cases/histories.ts';
 import { oldBugFile } from '../../reports/oldBugs/entries.ts';
 import { plain } from '../../reports/text.ts';
@@ -85,6 +86,8 @@ async function checkJson(path: string, text: string, options: ReadOptions): Prom
   if (kind === 'tabletproof-old-bug') return checkedAs(oldBugFile, text, 'old bug');
   if (kind === 'tabletproof-comparison')
     return checkedAs({ parse: parseJson, check: checkComparisonForm }, text, 'comparison');
+  if (kind === 'tabletproof-store-comparison')
+    return checkedAs({ parse: parseJson, check: checkOf(storeComparisonSchema.json) }, text, 'comparison of stores');
   if (kind === 'tabletproof-explanation')
     return checkedAs({ parse: parseJson, check: checkExplanationForm }, text, 'explanation');
   const checked =

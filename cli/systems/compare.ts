@@ -21,6 +21,7 @@ import { pageHeader } from '../../reports/html/layout.ts';
 import { html, table } from '../../reports/html/markup.ts';
 import { pageOf } from '../../reports/html/page.ts';
 import { LONGEST_TEXT, markdown, markdownTable, plain } from '../../reports/text.ts';
+import { madeBy } from '../../reports/version.ts';
 import { inert, wrapped } from '../../reports/wrapping.ts';
 import { searchOn } from '../cases/certify.ts';
 import { type Session, withSession } from '../cases/session.ts';
@@ -87,12 +88,13 @@ function writeFiles(comparison: StoreComparison, out: string): void {
   const [heads, rows] = comparison.table;
   const links = sides.map((side) => html`<li><a href="${side}/report.html">The report on the ${side}</a></li>`);
   const body = html`${pageHeader(tones[verdict], headline, [verdictLine])}<main class="compared">${table('Both stores', heads, rows)}
-    <p class="soft">${legend}</p>${remarks.map((remark) => html`<p>${remark}</p>`)}<ul>${links}</ul></main>`;
+    <p class="soft">${legend}</p>${remarks.map((remark) => html`<p>${remark}</p>`)}<ul>${links}</ul></main>
+    <footer class="soft"><p>${madeBy}</p></footer>`;
   const escapedRows = rows.map((row) => row.map(markdown));
   const blocks = [
     `# ${markdown(headline)}`,
     markdownTable(heads, escapedRows),
-    ...[legend, ...remarks, verdictLine].map(markdown),
+    ...[legend, ...remarks, verdictLine, madeBy].map(markdown),
   ];
   writeFileSync(join(out, FILES.page), pageOf(plain(verdictLine), body));
   writeFileSync(join(out, FILES.summary), `${blocks.join('\n\n')}\n`);

@@ -3,6 +3,7 @@ import type { CaseProperty, FindingStatus, Totals } from '../../engine/search/in
 import { subjectDefinitions } from '../../properties/subjects.ts';
 import { MESSAGE_LENGTH, type RecordedRun, type Report, type ReportedCounterexample } from '../report.ts';
 import { clip } from '../text.ts';
+import { version } from '../version.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 
 const clipped = (message: string): string => clip(message, MESSAGE_LENGTH);
@@ -15,7 +16,7 @@ export function caseJson(report: CaseReport): Report {
   return {
     kind: 'tabletproof-report',
     version: 1,
-    ...(record.kit !== undefined && { kit: record.kit }),
+    kit: version,
     ...verdictsOf(report.verdict, record.baseline === undefined ? undefined : { target: record.baseline }),
     ...{ complete, target: record.target, profile: 'documented', seed: record.seed, runs, commands: steps },
     ...(subjects.length > 0 && { subjects }),

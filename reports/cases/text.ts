@@ -1,4 +1,5 @@
 /** The tables and lists that all layouts share, and the layouts in plain text and Markdown. */
+
 import { dirname, join } from 'node:path';
 import type { SubjectResult } from '../../engine/index.ts';
 import type { CaseProperty, EventInWords } from '../../engine/search/index.ts';
@@ -7,6 +8,7 @@ import { keptBlocks, listBlocks } from '../markdown.ts';
 import type { PromiseGroup } from '../outline/promises.ts';
 import { subjectExtent } from '../subjects.ts';
 import { codeBlock, LONGEST_TEXT, markdown, markdownTable, plain } from '../text.ts';
+import { madeBy, version } from '../version.ts';
 import { type ChangeStep, changeText, codeOf, stepLists } from './changes.ts';
 import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
 import { changesFileUse } from './firstScreen.ts';
@@ -249,9 +251,11 @@ export function caseMarkdown(report: CaseReport): string {
 }
 
 /** The lines below the headline: the verdict in short, how much was run, when, and on what. */
-export function runLines({ verdict, verdictLine, extent, facts }: CaseReport): readonly string[] {
+export function runLines({ verdict, verdictLine, extent, facts, totals, record }: CaseReport): readonly string[] {
+  // Only a run with histories has facts. They name the kit that ran it, which may be older than this one.
+  const origin = totals !== undefined && record.kit === version ? facts : [...facts, madeBy];
   // Where there is no verdict, the headline has already said why.
-  return [verdict === 'unknown' ? extent : `${verdictLine}. ${extent}`, ...facts];
+  return [verdict === 'unknown' ? extent : `${verdictLine}. ${extent}`, ...origin];
 }
 
 /** A finding as Markdown. */

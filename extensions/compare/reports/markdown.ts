@@ -1,6 +1,7 @@
 import { HOW_TO_REPLAY } from '../../../reports/namedTarget.ts';
 import { stackBlocks } from '../../../reports/stacks.ts';
 import { codeBlock, counted, markdown, markdownTable, plain } from '../../../reports/text.ts';
+import { madeBy } from '../../../reports/version.ts';
 import type { ComparisonResult } from '../index.ts';
 import { type Entry, LONGEST_MESSAGE, OTHERS, otherLines } from './entries.ts';
 import { SCOPE, scopeLines, verdictLine } from './words.ts';
@@ -15,7 +16,7 @@ export function comparisonMarkdown(result: ComparisonResult, entries: readonly E
   const rest =
     shown.length < all.length ? [`See comparison.html for ${counted(all.length - shown.length, 'more change')}.`] : [];
   const scope = [...(all.length > 0 ? [HOW_TO_REPLAY, `### ${SCOPE}`] : []), list(scopeLines(result))];
-  return `${[`## tabletproof: ${markdown(verdictLine(result))}`, ...shown, ...rest, ...scope].join('\n\n')}\n`;
+  return `${[`## tabletproof: ${markdown(verdictLine(result))}`, ...shown, ...rest, ...scope, madeBy].join('\n\n')}\n`;
 }
 
 function entryMarkdown(entry: Entry): string {

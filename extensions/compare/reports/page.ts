@@ -3,6 +3,7 @@ import { folded, html, type Markup, table } from '../../../reports/html/markup.t
 import { pageOf } from '../../../reports/html/page.ts';
 import { stackMarkup } from '../../../reports/stacks.ts';
 import { plain } from '../../../reports/text.ts';
+import { madeBy } from '../../../reports/version.ts';
 import { type ComparisonResult, isUnchecked, type SetAside } from '../index.ts';
 import { type Entry, OTHERS, otherLine, type SymptomText, stepsOf } from './entries.ts';
 import { regressionPlot } from './outcomes.ts';
@@ -14,7 +15,7 @@ export function comparisonPage(result: ComparisonResult, entries: readonly Entry
   return pageOf(
     `${isUnchecked(result) ? 'not checked' : result.verdict}: ${plain(result.target)}`,
     html`<header class="claim ${verdictTone(result)}"><h1>${verdictLine(result)}</h1>${entries.length > 1 && entries.map(({ number, heading }) => html`<p><a href="#change-${number}">${heading}</a></p>`)}</header>
-    <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${result.setAside && html`<h2>Incidents that were set aside</h2>${result.setAside.map(setAside)}`}</main><footer class="soft"><p>Made by tabletproof. In a timeline, a frame marks what differs.</p></footer>`,
+    <main>${entries.map(section)}<section><h2>${SCOPE}</h2>${list(scopeLines(result))}</section>${result.setAside && html`<h2>Incidents that were set aside</h2>${result.setAside.map(setAside)}`}</main><footer class="soft"><p>${madeBy} In a timeline, a frame marks what differs.</p></footer>`,
   );
 }
 

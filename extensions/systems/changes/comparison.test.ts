@@ -6,6 +6,7 @@ import type { Both, Side } from '../../../model/util/sides.ts';
 import { WRITES_LOST } from '../../../reports/cases/incidents.ts';
 import { caseRecord } from '../../../reports/cases/record.ts';
 import { caseReport } from '../../../reports/cases/report.ts';
+import { version } from '../../../reports/version.ts';
 import { searchSystem } from '../runner/checkSystem.ts';
 import { reporting } from '../runner/reporting.ts';
 import type { Store } from '../stores/driver/store.ts';
@@ -90,7 +91,8 @@ test('losing all is worse than losing one write, although both break the same pr
   expect(better).toMatchObject({ verdict: 'no worse', differences: 1 });
 
   const validate = validatorOf(storeComparisonSchema, 'a comparison');
-  const { moreHarm: _, ...older } = worse;
+  expect(worse.kit).toBe(version);
+  const { moreHarm: _, kit: _kit, ...older } = worse;
   expect([worse, older].map(validate)).toEqual([{ value: worse }, { value: older }]);
 });
 

@@ -7,6 +7,7 @@ import { cellsOf, columnsOf, foldedRows, incidentsIn, type Table } from '../../.
 import type { CaseReport } from '../../../reports/cases/report.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import { counted } from '../../../reports/text.ts';
+import { version as kit } from '../../../reports/version.ts';
 import { type Differences, isConfirmed, isShared, isUnacceptable, type OneSided, ROUNDS } from './comparison.ts';
 import { CLIENTS, latencyText, medianOf, rateText, type Speed } from './price.ts';
 import type { StoreComparison } from './storeComparison.ts';
@@ -135,6 +136,7 @@ export function storeComparison(reports: Both<CaseReport>, differences: Differen
   return {
     kind: 'tabletproof-store-comparison',
     version: 1,
+    kit,
     base,
     target,
     verdict,

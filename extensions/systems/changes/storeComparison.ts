@@ -19,6 +19,7 @@ import type { Table } from '../../../reports/cases/incidents.ts';
 export interface StoreComparison {
   readonly kind: 'tabletproof-store-comparison';
   readonly version: 1;
+  readonly kit?: string;
   readonly base: string;
   readonly target: string;
   readonly verdict: 'violates' | 'no worse' | 'unknown';
@@ -40,6 +41,7 @@ const table: SchemaOf<Table> = {
 export const storeComparisonSchema: SchemaOf<StoreComparison> = open<StoreComparison>({
   kind: exactly('tabletproof-store-comparison'),
   version: exactly(1),
+  kit: optional('The version of the kit that wrote it.', words),
   base: words,
   target: words,
   verdict: described('`violates` if `broken` or `moreHarm` has an entry.', oneOf(['violates', 'no worse', 'unknown'])),
