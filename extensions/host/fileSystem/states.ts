@@ -18,7 +18,10 @@ export interface CrashState extends Crash {
   readonly sinceMs: number;
   /** The state is possible until this time, when the next operation ends. Infinite after the last operation. */
   readonly untilMs: number;
-  /** The same for states that arise in the same way, at another offset or in a file with another number. */
+  /**
+   * The same for states that arise in the same way, at another offset or in a file with another number. Fixtures store
+   * it as the key of their state, so its words never change.
+   */
   readonly form: string;
   /** The same for crashes of one recording that leave the same state. */
   readonly key: bigint;

@@ -200,6 +200,10 @@ export interface ComparedSnapshot extends Snapshot {
   readonly lacksUnreadable?: boolean;
   /** A restore gives the plain data of that version, but not all that `changeData` has added or deleted. */
   readonly isIncomplete?: boolean;
+  /** A restore succeeds, and gives no file at all. */
+  readonly givesNothing?: boolean;
+  /** The command that restores it in a compose file ends with an error. */
+  readonly hasRestoreFailed?: boolean;
   /** A restore gives a symbolic link in the place of the source. */
   readonly isOnlyLink?: boolean;
   /** The sorts of data that a restore has not given, and that the job does not promise. */

@@ -63,6 +63,8 @@ const snapshotsSchema = listOf(
     version: optional(natural),
     lacksUnreadable: optional(flag),
     isIncomplete: optional(flag),
+    givesNothing: optional(flag),
+    hasRestoreFailed: optional(flag),
     isOnlyLink: optional(flag),
     notRestored: optional(listOf(oneOf(dataSorts))),
     isOnSourceDisk: optional(flag),

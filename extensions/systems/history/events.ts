@@ -41,6 +41,8 @@ export interface Opened {
 /** A scenario begins. Before the first one, the kit waits for the new system. */
 export interface ScenarioBegins {
   readonly type: 'scenario';
+  /** That of a fixed scenario. Histories of the version 0.1.0 lack it. */
+  readonly id?: string;
   readonly name?: string;
   readonly only?: readonly string[];
   /** `search` when absent. */
@@ -146,6 +148,8 @@ export interface Ended {
   readonly type: 'ended';
   /** Why it did not come to its end. */
   readonly obstacle?: string;
+  /** The property whose violation has ended it. */
+  readonly violated?: string;
   /** What shows that the machine was too slow for the deadlines of a scenario that has failed. */
   readonly overload?: string;
 }

@@ -183,7 +183,12 @@ export class Run {
     const violation = this.checking.failure;
     const why = violation ? `${violation.property} failed before the scenario had ended` : obstacle;
     const overload = violation && this.pace.overload;
-    const ended = { type: 'ended', ...(why && { obstacle: this.redact(why) }), ...(overload && { overload }) } as const;
+    const ended = {
+      type: 'ended',
+      ...(why && { obstacle: this.redact(why) }),
+      ...(violation && { violated: violation.property }),
+      ...(overload && { overload }),
+    } as const;
     return this.#append(ended) ?? noObservations();
   }
 

@@ -63,7 +63,8 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
     'A scenario begins.',
     {
       atMs,
-      name: optional('Of a fixed scenario.', words),
+      id: optional('Of a fixed scenario. It stays when the scenario is reworded.', words),
+      name: optional('The title of a fixed scenario.', words),
       run: optional('The number of a random scenario.', count),
       purpose: optional('`search` when absent.', oneOf(purposes)),
       only: optional('The properties that it checks.', texts),
@@ -121,6 +122,7 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
     {
       atMs,
       obstacle: optional('Why it did not come to its end.', words),
+      violated: optional('The property whose violation has ended it.', words),
       overload: optional('What shows that the machine was too slow for its deadlines.', words),
     },
   ],

@@ -26,6 +26,8 @@ export interface SystemRun extends Played {
   readonly account?: ScenarioAccount;
   /** The scenarios that its system has played, up to this one. */
   readonly played?: readonly EarlierScenario[];
+  /** Whether the stored history from which it was read says that a violation has ended it. */
+  readonly isSaidToFail?: boolean;
   /** Of the earlier scenarios that it has brought along. */
   readonly before?: readonly RunSummary[];
 }

@@ -5,7 +5,7 @@ import { eachLine, lineError } from '../../../fixtures/lines.ts';
 import type { Flaw } from '../../../model/util/flaw.ts';
 import { plain } from '../../../reports/text.ts';
 import type { Checking, Observations } from '../history/checking.ts';
-import type { HistoryEvent, Opened, ScenarioBegins } from '../history/events.ts';
+import type { Ended, HistoryEvent, Opened, ScenarioBegins } from '../history/events.ts';
 import { Journal } from '../history/journal.ts';
 import { historyEventSchema } from '../history/schema.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
@@ -57,7 +57,7 @@ class Reader {
     if (event.type === 'scenario') this.#begin(event);
     const seen = this.#checking.take(event);
     this.#journal.take(event);
-    if (seen && event.type === 'ended') this.#end(seen, event.obstacle);
+    if (seen && event.type === 'ended') this.#end(seen, event.obstacle, tellsOfViolation(event));
     else if (seen && (this.#isPlaying || seen.violations.length > 0)) this.#end(seen, 'the history ends first');
   }
 
@@ -81,14 +81,19 @@ class Reader {
     this.#isPlaying = true;
   }
 
-  #end(seen: Observations, obstacle: string | undefined): void {
+  #end(seen: Observations, obstacle: string | undefined, isSaidToFail = false): void {
     const [scenario, account] = [this.#played.at(-1) ?? this.#empty, this.#journal.account(seen)];
     const steps = Math.min(scenario.steps.length, account.stepTexts.length);
     const played =
       seen.violations.length > 0 ? this.#played.map(({ name, steps }) => ({ ...(name && { name }), steps })) : [];
     this.#isPlaying = false;
-    this.onRun(scenario, { ...seen, steps, crashes: [], obstacle, account, played });
+    this.onRun(scenario, { ...seen, steps, crashes: [], obstacle, account, played, isSaidToFail });
   }
+}
+
+/** Histories of the version 0.1.0 say so only in their words of that time. */
+function tellsOfViolation({ violated, obstacle = '' }: Ended): boolean {
+  return violated !== undefined || /^\S+ failed before/.test(obstacle);
 }
 
 function eventIn(text: string): { readonly value: HistoryEvent } | { readonly flaw: Flaw } {

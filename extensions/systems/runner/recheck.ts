@@ -95,7 +95,7 @@ class Recheck {
     if (purpose === 'search') this.#addSearched(scenario, checked, number);
     if (purpose === 'confirm' && run.account?.summary.outcome !== 'cut short')
       this.#confirmations.push({ steps: JSON.stringify(scenario.steps), failures: checked.failures });
-    if (checked.failures.length === 0 && /^\S+ failed before/.test(run.obstacle ?? ''))
+    if (checked.failures.length === 0 && run.isSaidToFail)
       this.interrupt(`${run.account?.summary.file} says that ${run.obstacle}, but its events do not show that`);
     // An older run with `--scenario` has not waited for lost writes to return, so its loss can be neither passed nor blamed.
     const isUnjudged = this.plan.watched.includes('DU-1') && !this.header.checked.includes('DU-1');

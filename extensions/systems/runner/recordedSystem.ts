@@ -91,13 +91,14 @@ export class RecordedSystem {
    * @throws DriverError
    */
   async play(scenario: SystemScenario, playing: Playing): Promise<SystemRun | undefined> {
-    const { checked, files, strays } = this.recording;
+    const { checked, files, origin, strays } = this.recording;
     this.#playing = playing;
     this.#journal ??= new Journal(files.begin());
     const [journal, previous] = [this.#journal, this.#played.at(-1)];
     const onEvent = (event: HistoryEvent): void => this.#take(journal, event);
     const options = {
       checked,
+      id: origin.plannedIds?.find((_, nth) => origin.planned?.[nth] === scenario.name),
       onEvent,
       out: files.place.out,
       isOver: playing.isOver,

@@ -1,10 +1,12 @@
 /** Nothing but the text of reports depends on the titles of scenarios. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
+import { findingKey, rowId } from '../../../engine/search/index.ts';
 import { validated } from '../drivers/validate.ts';
 import type { Opened } from '../history/events.ts';
+import type { SystemDriver } from '../scenarios/driver.ts';
 import type { AnyGoal } from '../scenarios/kind.ts';
 import { faults } from '../stores/faults/index.ts';
 import { fixedScenarios } from '../stores/fixedScenarios.ts';
@@ -13,6 +15,8 @@ import { withTableRows } from '../stores/tableRows.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import type { Design } from '../testing/generated/design.ts';
 import { soundStore } from '../testing/generated/soundStore.ts';
+import { memoryBackups } from '../testing/memoryBackups.ts';
+import { pause } from '../testing/memoryCluster.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { checkHistory, searchSystem } from './checkSystem.ts';
 import { planFor } from './plan.ts';
@@ -65,6 +69,43 @@ test.for(layouts)('other titles change neither the order nor the choice of scena
   expect(marks(plain.map(reworded))).toEqual(marks(plain));
 });
 
+/** Gives all fixed scenarios of this driver's kind other titles, until the test ends. */
+function rewordAll(driver: SystemDriver): void {
+  const { kind } = validated(driver);
+  const goals = kind.goals ?? expect.unreachable();
+  const spy = vi.spyOn(kind, 'goals').mockImplementation((...given) => goals(...given).map(reworded));
+  onTestFinished(() => spy.mockRestore());
+}
+
+/** Its writes take time, since a load would otherwise make millions of them. */
+function slowStore(loses: boolean) {
+  const store = forgetting(() => loses);
+  return { ...store, write: (id: string) => pause(200).then(() => store.write(id)) };
+}
+
+const systems: readonly (readonly [name: string, open: () => SystemDriver, scenarios: readonly string[]])[] = [
+  ['a sound store', () => slowStore(false), ['crash-all-thrice']],
+  ['a store that loses writes', () => slowStore(true), ['crash-all-thrice']],
+  ['a backup job that hides failures', () => memoryBackups('hides failures'), []],
+];
+
+test.for(systems)('other titles change no result of %s', async ([, open, scenarios]) => {
+  async function searched() {
+    const { result } = await inFakeTime(() => searchSystem(open, { scenarios, runs: 0, shrinkExecutions: 0 }));
+    return {
+      titles: result.goals.map(({ name }) => name),
+      reached: result.goals.map(({ obstacle }) => obstacle === undefined),
+      findings: result.findings.map(({ failure, status }) => `${findingKey(failure)}: ${status}`),
+      rows: result.totals?.incidents?.map(rowId).sort(),
+    };
+  }
+  const { titles, ...before } = await searched();
+  rewordAll(open());
+  const { titles: otherTitles, ...after } = await searched();
+  expect(otherTitles).not.toEqual(titles);
+  expect(after).toEqual(before);
+});
+
 test('a released run knows its scenarios by their ids', async () => {
   const headers: Opened[] = [];
   await readHistory('fixtures/released/histories/missed-deadline/2.jsonl.gz', '2', (header) => {
@@ -84,8 +125,20 @@ test('a stored run keeps its verdict if the title by which it was selected is go
   await inFakeTime(() => searchSystem(() => forgetting(() => false), { scenarios: ['three times'], out }));
   const histories = join(out, 'histories');
   const { verdict, properties } = await checkHistory(histories);
+  // The row of a scenario that ends before its fault takes its id from this event.
+  expect(readFileSync(join(histories, '1.jsonl'), 'utf8')).toContain('"type":"scenario","id":"crash-all-thrice"');
   for (const path of readdirSync(histories).map((name) => join(histories, name)))
     writeFileSync(path, readFileSync(path, 'utf8').replaceAll('three times', 'thrice'));
   expect(verdict).toBe('conforms');
   expect(await checkHistory(histories)).toMatchObject({ verdict, properties });
+});
+
+test('a stored failure that its events do not show leaves no verdict, however it is worded', async () => {
+  const out = tempFolder();
+  await inFakeTime(() => searchSystem(() => forgetting(() => false), { scenarios: ['three times'], out }));
+  const histories = join(out, 'histories');
+  const failed = '"type":"ended","obstacle":"it broke","violated":"DU-1"';
+  for (const path of readdirSync(histories).map((name) => join(histories, name)))
+    writeFileSync(path, readFileSync(path, 'utf8').replaceAll('"type":"ended"', failed));
+  expect(JSON.stringify(await checkHistory(histories))).toContain('its events do not show that');
 });

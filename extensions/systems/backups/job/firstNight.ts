@@ -51,7 +51,7 @@ export function mistakeOf(night: FirstNight): Mistake | undefined {
   const hasReadBackup = night.readByRestores.some((prefix) =>
     night.store.names.some((name) => name.startsWith(prefix)),
   );
-  const isAstray = !hasReadBackup || complaintIn(night.errorsOf('restore')) || first.problem?.includes('gives nothing');
+  const isAstray = !hasReadBackup || complaintIn(night.errorsOf('restore')) || first.givesNothing;
   return isAstray || hints
     ? {
         command: 'restore',

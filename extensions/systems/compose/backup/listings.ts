@@ -147,7 +147,7 @@ export class ComposeListings {
       );
     if (bytes > SAMPLE_BYTES / 2 && !layout.isOffline)
       throw commands.mistake(`after the first run, the restore of "${first.id}" fails: ${first.problem}`);
-    if (first.problem?.startsWith('restore ') && (layout.isOffline || /exit code 12[67]/.test(first.problem)))
+    if (first.hasRestoreFailed && (layout.isOffline || /exit code 12[67]/.test(first.problem ?? '')))
       throw commands.mistake(`after the first run and with SNAPSHOT="${first.id}", ${first.problem}`);
   }
 
@@ -201,7 +201,7 @@ export class ComposeListings {
     const beganMs = performance.now();
     if (!layout.isOffline) await database.startEmpty();
     const { output, failure } = await commands.attempt('restore', { SNAPSHOT: id });
-    if (failure !== undefined) return { restorable: false, problem: failure };
+    if (failure !== undefined) return { restorable: false, problem: failure, hasRestoreFailed: true };
     try {
       // A restored server must not archive its log among that of the live one.
       await bucket?.denyUploads(true);

@@ -87,7 +87,8 @@ export class Versions {
     const root = this.rootIn(all);
     if (root === undefined) {
       const found = [...all].slice(0, 4).map(([name, { length }]) => `${name || 'a file'} (${length} bytes)`);
-      return { restorable: false, problem: `the restore gives ${found.join(', ') || 'nothing'}, and not the source` };
+      const problem = `the restore gives ${found.join(', ') || 'nothing'}, and not the source`;
+      return { restorable: false, problem, ...(found.length === 0 && { givesNothing: true }) };
     }
     const version = Number(versionIn(all.get(this.isFile ? root : root + names.version)));
     const below = [...all].filter(([name]) => name.startsWith(root));

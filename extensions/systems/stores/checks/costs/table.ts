@@ -6,7 +6,7 @@
 
 import { figure } from '../../../../../reports/cases/figures.ts';
 import type { CheckContext, Follower, RowName } from '../../../history/checker.ts';
-import type { Waited } from '../../../history/events.ts';
+import type { ScenarioBegins, Waited } from '../../../history/events.ts';
 import { MACHINE_LOSS } from '../../driver/budget.ts';
 import { replicationOf } from '../../driver/design.ts';
 import type { Store } from '../../driver/store.ts';
@@ -58,7 +58,7 @@ function endFor({ knownLine }: Stall, { relieved, ended, starts }: Episode): Mom
 class Table {
   /** Those of this scenario. */
   #occurrences: Occurrence[] = [];
-  #scenario: string | undefined;
+  #scenario: ScenarioBegins | undefined;
   #isLoaded = false;
   /** Whether a fault has come since the data was last given all its time to be read. */
   #isUnchecked = false;
@@ -112,7 +112,7 @@ class Table {
     this.#isUnchecked ||= event.type === 'fault';
     const emptied = fixedLeaderEmptied.in(event);
     if (emptied) tellEmptiedLeader(emptied, this.context, line);
-    if (event.type === 'scenario') this.#begin(event.name);
+    if (event.type === 'scenario') this.#begin(event);
     else if (event.type === 'step' && !this.#rounds.isUnderWay) this.#fixBounds();
     else if (event.type === 'waited') this.#waited(event, now);
     else if (event.type === 'observed' && event.what === 'load') this.#isLoaded = event.value === true;
@@ -121,8 +121,8 @@ class Table {
     else if (event.type === 'ended') this.#end(now, event.obstacle !== undefined);
   };
 
-  #begin(name: string | undefined): void {
-    this.#scenario = name;
+  #begin(scenario: ScenarioBegins): void {
+    this.#scenario = scenario;
     this.#lost.forget();
   }
 
@@ -247,10 +247,11 @@ class Table {
     const occurrences = this.#occurrences.splice(0);
     for (const each of occurrences) this.#tell(each);
     if (context.step < 0) return;
-    if (isCutShort && occurrences.length === 0 && this.#rounds.isPlanned && this.#scenario !== undefined) {
+    const title = this.#scenario?.name;
+    if (isCutShort && occurrences.length === 0 && this.#rounds.isPlanned && title !== undefined) {
       const unknown = cell('unknown', harms.unknown, now.line);
       const lost = cell('unknown: the scenario ended before its fault', harms.unknown, now.line);
-      const row = { id: `scenario/${this.#scenario}`, happened: this.#scenario };
+      const row = { id: `scenario/${this.#scenario?.id ?? title}`, happened: title };
       context.incident(row, costsOf({ lost, stalled: unknown, back: unknown }));
     }
     if (this.#rounds.isPlanned) context.suspect(...beyondBudgetOfOneNode(driver, context));
