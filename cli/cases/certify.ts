@@ -8,7 +8,6 @@ import { freeChangesName } from '../../reports/cases/changes.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
-import { listText } from '../../reports/cases/text.ts';
 import { writeCaseReport } from '../../reports/cases/view.ts';
 import { expectReportFolder } from '../../reports/folder.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
@@ -209,11 +208,20 @@ function list(target: OpenCaseTarget, { format }: Options, context: Context): nu
     ...(scenarios.length > 0 && { scenarios: all.map(({ name }) => name), scenarioIds: all.map(({ id }) => id) }),
     ...(onRequest.length > 0 && { onRequest: onRequest.map(({ name }) => name) }),
   };
-  const width = Math.max(...all.map(({ id }) => id.length));
-  const linesOf = (some: typeof scenarios) => some.map(({ id, name }) => `${id.padEnd(width)}  ${name}`.trim());
+  // The scenarios of a backend have no ids, since `--scenario` does not apply to it.
+  const cells = (id: string, title: string) => (all.some((each) => each.id !== '') ? [id, title] : [title]);
+  const tableOf = (head: string, some: typeof scenarios) =>
+    some.length === 0
+      ? []
+      : [
+          alignedTable(
+            cells('id', head),
+            some.map(({ id, name }) => cells(id, name)),
+          ),
+        ];
   const scenarioList = [
-    ...(scenarios.length > 0 ? [listText('fixed scenarios:', linesOf(scenarios))] : []),
-    ...(onRequest.length > 0 ? [listText('fixed scenarios that run only with --scenario:', linesOf(onRequest))] : []),
+    ...tableOf('fixed scenario', scenarios),
+    ...tableOf('fixed scenario that runs only with --scenario', onRequest),
   ];
   print(context, format, document, () => [alignedTable(['property', 'promise'], rows), ...scenarioList].join('\n\n'));
   return exits.conforms;

@@ -162,7 +162,7 @@ test.each([
 });
 
 test('scenarios are listed, and selected by a part of their names', { tags: 'long' }, async () => {
-  expect(await cli('certify', '--target', sound, '--list')).toEqual(saying(0, 'all nodes crash three times'));
+  expect(await cli('certify', '--target', sound, '--list')).toEqual(saying(0, '  all nodes crash three times'));
   expect(await certify(sound, '--scenario', 'Crash, idle')).toEqual(
     saying(0, 'other fixed scenarios (see --scenario)'),
   );
