@@ -1,5 +1,5 @@
 import type { Edition, Profile } from './profile.ts';
-import type { Command, CommandKind, DenseCommand, ShowBalance, TabletCommand } from './scenario.ts';
+import type { Command, CommandKind } from './scenario.ts';
 
 /** Commands that only the edition 4.0 of the documents has. */
 export const laterKinds = [
@@ -8,9 +8,6 @@ export const laterKinds = [
   'showSnapshotStatus',
   'addNode',
 ] as const satisfies readonly CommandKind[];
-
-/** A command on replicated tablets, of any edition. */
-export type AnyTabletCommand = TabletCommand | ShowBalance | DenseCommand;
 
 /** What holds by some profiles only. */
 interface Conditional {

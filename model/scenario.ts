@@ -5,7 +5,7 @@
 
 import type { FullInspection, Monitor, Statement } from './commands/inspected.ts';
 import type { Pause } from './commands/pause.ts';
-import type { FaultSwitch } from './commands/switches.ts';
+import type { DenseSwitch, FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
 import type { JobState } from './snapshot/state.ts';
@@ -245,9 +245,11 @@ export interface Heal {
 export type TabletCommand =
   | CreateTable
   | DropTable
+  | Recycle
   | AlterWriteQuorum
   | Load
   | BeginLoad
+  | PrepareLoad
   | CommitLoad
   | AbortLoad
   | Query
@@ -255,15 +257,13 @@ export type TabletCommand =
   | OnBackend<'restartBackend'>
   | (OnBackend<'addBackend'> & { readonly isReturning?: true })
   | OnBackend<'dropBackend'>
+  | OnBackend<'dropBackendWithoutForce'>
   | OnBackend<'decommissionBackend'>
   | LoseReplica
+  | OnReplica<'loseVersion'>
   | OnReplica<'compact'>
   | SetReplicaStatus
-  | SwitchFault<'failWrites'>
-  | SwitchFault<'failClones'>
-  | SwitchFault<'stallClones'>
-  | SwitchFault<'stallPublish'>
-  | SwitchFault<'repeatReports'>
+  | SwitchCommand
   | AlterReplicationNum
   | OnPartitions<'repairTable'>
   | OnPartitions<'cancelRepair'>
@@ -291,19 +291,13 @@ export interface Recycle extends OnTable<'recycle'> {
   readonly seconds: number;
 }
 
-/** Commands that only dense scenarios hold, which are those of a stepped frontend. They have one weight for all suites. */
-export type DenseCommand =
-  | Exclude<SwitchCommand, TabletCommand>
-  | OnReplica<'loseVersion'>
-  | OnBackend<'dropBackendWithoutForce'>
-  | PrepareLoad
-  | Recycle;
+/** The kinds that are drawn only for dense scenarios, which are those of a stepped frontend. They have one weight for all suites. */
+export type DenseKind = DenseSwitch | 'loseVersion' | 'dropBackendWithoutForce' | 'prepareLoad' | 'recycle';
 
 /** One thing that a client, an operator or misfortune does to the system. */
 export type Command =
   | TabletCommand
   | ShowBalance
-  | DenseCommand
   | Unmodelled
   | FullInspection
   | Monitor

@@ -43,7 +43,7 @@ export function controlPortFaults(server: Controlled): FaultInjector {
   return {
     commands: new Set(kinds),
     inject,
-    meansOf: () => 'the control port',
+    nameOfInjector: () => 'the control port',
     heal: () => inject({ do: 'heal' }, undefined),
   };
 }

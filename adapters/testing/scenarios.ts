@@ -1,5 +1,13 @@
 import { isSnapshotCommand } from '../../model/commands/definitions.ts';
-import type { Command, CommandKind, ShowTablets, TabletCommand, TabletRef, Topology } from '../../model/scenario.ts';
+import type {
+  Command,
+  CommandKind,
+  DenseKind,
+  ShowTablets,
+  TabletCommand,
+  TabletRef,
+  Topology,
+} from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
 import { commandKinds, type Observation } from '../adapter.ts';
 
@@ -30,7 +38,7 @@ export function drawTopology(draw: Draw): Topology {
   return { backends };
 }
 
-type TabletKind = TabletCommand['do'];
+type TabletKind = Exclude<TabletCommand['do'], DenseKind>;
 
 const tabletKinds: readonly TabletKind[] = commandKinds.filter(isTabletKind);
 

@@ -1,5 +1,5 @@
 import type { History, SharedDataHistory } from '../history/history.ts';
-import type { Command, CommandKind, CreateTable, DenseCommand, Outcome, TabletCommand } from '../scenario.ts';
+import type { Command, CommandKind, CreateTable, DenseKind, Outcome, TabletCommand } from '../scenario.ts';
 import type { SnapshotCommand } from '../snapshot/commands.ts';
 import type { AnyMembers, Members } from '../util/schema.ts';
 import type { Fault } from './faults.ts';
@@ -63,10 +63,8 @@ type FaultPart<C> = [C] extends [Fault] ? { readonly isFault: true } : { readonl
 
 /** Walks on shared data draw a command in several forms, which `engine/scenarios/sharedData/weights.ts` weighs one by one. */
 type WeightPart<C> = [C] extends [TabletCommand]
-  ? { readonly weight: SuiteWeights }
-  : [C] extends [DenseCommand]
-    ? { readonly weight: number }
-    : { readonly weight?: never };
+  ? { readonly weight: [C] extends [{ readonly do: DenseKind }] ? number : SuiteWeights }
+  : { readonly weight?: never };
 
 type HistoryPart<C> = [C] extends [SnapshotCommand]
   ? Having<C, 'recordShared'>

@@ -1,7 +1,7 @@
 /** Lists of the kinds of commands. */
 
 import { laterKinds } from '../editions.ts';
-import type { Command, CommandKind, DenseCommand } from '../scenario.ts';
+import type { Command, CommandKind, DenseKind } from '../scenario.ts';
 import type { Trait } from './definition.ts';
 import { definedKinds, definitionOf } from './definitions.ts';
 import type { Fault, FaultKind } from './faults.ts';
@@ -79,8 +79,6 @@ export const commandKinds: readonly CommandKind[] = [
   'stepClock',
   'restore',
 ];
-
-export type DenseKind = DenseCommand['do'];
 
 /** The kinds of commands that only dense scenarios hold, and `prepareLoad`, which has a source of its own. */
 export const denseKinds: readonly DenseKind[] = definedKinds.filter(

@@ -116,6 +116,11 @@ export type PerTabletSwitch = {
   [Kind in FaultSwitch]: (typeof switches)[Kind] extends { isPerTablet: true } ? Kind : never;
 }[FaultSwitch];
 
+/** One that only dense scenarios hold. */
+export type DenseSwitch = {
+  [Kind in FaultSwitch]: (typeof switches)[Kind] extends { weight: number } ? Kind : never;
+}[FaultSwitch];
+
 /** Whether this is the name of a switch. */
 export function isSwitchKind<Name extends string>(name: Name): name is Name & FaultSwitch {
   return Object.hasOwn(switches, name);

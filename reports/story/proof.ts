@@ -10,6 +10,9 @@ import { bearsOn, type Topic, timesNamed } from './relevance.ts';
 /** So many rows of the chief kind are shown, and of each other one. */
 const MOST = { chief: 5, other: 3 };
 
+/** More mentions than a finding has of any row, so that the answer as a whole comes first. */
+const ABOVE_ALL_MENTIONS = 100;
+
 /** A row that proves a finding. */
 export interface Proof extends Comparison {
   /** The row at the look before, where that was otherwise. Its cells are undefined if it was not there. */
@@ -94,9 +97,9 @@ function isAiling({ subject, seen }: Proof): boolean {
   return subject === 'replica' && (seen?.Status !== 'OK' || seen.IsBad !== undefined);
 }
 
-/** Tasks and the rows of an answer have no ids, so that they go by the values that the finding quotes. The answer as a whole comes first. */
+/** Tasks and the rows of an answer have no ids, so that they go by the values that the finding quotes. */
 function quotedIn({ subject, name, seen = {} }: Proof, { text }: Topic): number {
-  if (name === 'the answer') return 100;
+  if (name === 'the answer') return ABOVE_ALL_MENTIONS;
   const values =
     subject === 'answer' ? Object.values(seen) : subject === 'task' ? [seen.State, seen.Status, seen.Priority] : [];
   return values.filter((value = '') => value.length > 1 && mentions(text, value)).length;

@@ -35,10 +35,10 @@ test('every law is in the table of docs/reference/protocol.md, and in the schema
 });
 
 test('docs/reference/commands.md explains every variable of the environment that the program reads', () => {
-  const sources = ['cli', 'adapters', 'extensions'].flatMap((room) =>
-    readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
+  const sources = ['cli', 'adapters', 'extensions'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|testing/.test(name))
-      .map((name) => fileText(join(room, name))),
+      .map((name) => fileText(join(folder, name))),
   );
   const read = found(sources.join('\n'), /\b((?:TABLETPROOF|XDG)_[A-Z0-9_]*[A-Z0-9])\b/g);
   expect(read.length).toBeGreaterThan(5);

@@ -66,10 +66,10 @@ describe('every name is known', () => {
     ['kinds of failures', names.kinds, 'properties'],
     ['environment variables', names.environment, 'cli'],
     ['metrics', names.metrics, 'extensions/operators'],
-  ])('of %s', (_what, then, room) => {
-    const sources = readdirSync(join(root, room), { recursive: true, encoding: 'utf8' })
+  ])('of %s', (_what, then, folder) => {
+    const sources = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
-      .map((path) => readFileSync(join(root, room, path), 'utf8'))
+      .map((path) => readFileSync(join(root, folder, path), 'utf8'))
       .join('\n');
     expect(then.filter((name) => !sources.includes(`'${name}'`) && !sources.includes(`"${name}"`))).toEqual([]);
   });

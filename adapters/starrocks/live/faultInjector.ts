@@ -12,7 +12,7 @@ export interface FaultyBackend {
   /** In a batch the tablets of the scenario, to which a fault of its own is to keep. */
   readonly onlyTablets?: readonly string[];
   /** Many scenarios use it at once. */
-  readonly isCrowded?: true;
+  readonly isSharedByScenarios?: true;
 }
 
 /** A fault cannot be made at this place or moment, and nothing has happened. The scenario goes on. */
@@ -42,7 +42,7 @@ export interface FaultInjector {
    */
   restore?(file: string, host: string): Promise<void>;
   /** What carries out a command, in words for a message that asks to correct it. */
-  meansOf?(kind: CommandKind): string;
+  nameOfInjector?(kind: CommandKind): string;
   /**
    * Waits until the faults in force are seen to bite.
    * @throws TargetError `unable` when one does not.

@@ -286,8 +286,8 @@ export class LiveSession implements AsyncSession {
     return { kind: 'done' };
   }
 
-  #aimOf(command: Command): Pick<FaultyBackend, 'tabletId' | 'onlyTablets' | 'isCrowded'> {
-    if (this.#company.isCrowded && command.do === 'crashBackend') return { isCrowded: true };
+  #aimOf(command: Command): Pick<FaultyBackend, 'tabletId' | 'onlyTablets' | 'isSharedByScenarios'> {
+    if (this.#company.isCrowded && command.do === 'crashBackend') return { isSharedByScenarios: true };
     if (this.#company.isCrowded && ownFaultKinds.some((kind) => kind === command.do))
       return { onlyTablets: [...this.#ownPart.tablets] };
     const isThere = 'bucket' in command && 'backend' in command && this.#names.hasReplica(command, command.backend);

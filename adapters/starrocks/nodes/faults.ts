@@ -59,12 +59,13 @@ export class NodeFaults implements FaultInjector {
   async inject(command: Command, backend: FaultyBackend | undefined): Promise<void> {
     if (command.do === 'heal') return this.heal();
     if (command.do === 'changeLeader') return this.#options.changeLeader?.();
-    if (backend === undefined) throw new TargetError('unable', `${this.meansOf()} cannot do ${command.do}`);
+    if (backend === undefined) throw new TargetError('unable', `${this.nameOfInjector()} cannot do ${command.do}`);
     const { host, onlyTablets: tabletIds } = backend;
     if (command.do === 'crashBackend') return this.#crash(backend);
     if (command.do === 'restartBackend') return this.#restart(host);
     if (isSwitch(command)) return this.#turn({ host, name: command.do, on: command.on, tabletIds });
-    if (command.do !== 'unmodelled') throw new TargetError('unable', `${this.meansOf()} cannot do ${command.do}`);
+    if (command.do !== 'unmodelled')
+      throw new TargetError('unable', `${this.nameOfInjector()} cannot do ${command.do}`);
     for (const name of delays)
       if ([name, 'endDelays'].includes(command.action)) await this.#turn({ host, name, on: command.action === name });
   }
@@ -85,7 +86,7 @@ export class NodeFaults implements FaultInjector {
     return this.#away.has(host);
   }
 
-  meansOf(): string {
+  nameOfInjector(): string {
     return this.#options.injectorName;
   }
 
@@ -94,7 +95,7 @@ export class NodeFaults implements FaultInjector {
     return this.#machines.turn(change);
   }
 
-  async #crash({ host, name, isCrowded: isSharedByScenarios }: FaultyBackend): Promise<void> {
+  async #crash({ host, name, isSharedByScenarios }: FaultyBackend): Promise<void> {
     if (this.#away.has(host)) return;
     // Calls to a frozen or disconnected backend hang for minutes. Where many scenarios share the cluster, those calls would take all
     // threads of the other backends, so the backend is killed instead.

@@ -1,5 +1,4 @@
 import { isSwitch } from '../../../model/commands/faults.ts';
-import type { AnyTabletCommand } from '../../../model/editions.ts';
 import { SCENARIO_DATABASE } from '../../../model/replication/names.ts';
 import type { Command, OnReplica, TabletRef } from '../../../model/scenario.ts';
 import { TargetError } from '../../adapter.ts';
@@ -61,7 +60,7 @@ export function sharedPlainStatement(command: Command): string | undefined {
   }
 }
 
-type PlainCommand = Extract<AnyTabletCommand, { do: 'setConfig' | 'advance' | 'heal' | 'changeLeader' }>;
+type PlainCommand = Extract<Command, { do: 'setConfig' | 'advance' | 'heal' | 'changeLeader' }>;
 
 function plainStatement(command: PlainCommand): string {
   switch (command.do) {

@@ -12,7 +12,7 @@ import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts'
 import { STATISTICS_MS } from '../scripts/goals/script.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
-import { carryOut, ifAble, waitFor } from './steps.ts';
+import { carryOut, ifSupported, waitFor } from './steps.ts';
 import { awaitBackends, awaitRepairs, create, idOf, isHealthy, start, stop, write } from './tabletSteps.ts';
 import { awaitTimeout, shortenTimeouts } from './timeouts.ts';
 
@@ -140,7 +140,7 @@ function* awaitFinishedMove(attempt: Attempt): Script {
   const isWhole = (): boolean =>
     attempt.ended.some((task) => Tasks.isMove(task) && task.State === 'FINISHED') && isHealthy(attempt);
   yield* awaitRepairs(attempt, 'a move has finished, and each tablet has its number of replicas', isWhole);
-  yield* ifAble(attempt, query);
+  yield* ifSupported(attempt, query);
 }
 
 /** Whether a move was picked after one from another source had finished, so that it could have taken the same tablet. */
@@ -154,7 +154,7 @@ function hasSecondRound(attempt: Attempt): boolean {
 
 /** @param adds whether the nearly empty backend is a new one, or one that was down. */
 function* balance(attempt: Attempt, adds: boolean): Script {
-  yield* ifAble(attempt, noBalance);
+  yield* ifSupported(attempt, noBalance);
   const all = yield* unevenTables(attempt, adds);
   // A release moves by numbers of replicas, not by scores. LB-22 checks the direction of such moves.
   const direction = attempt.watchChecks(attempt.profile.balanceBy === 'loadScore' ? 'LB-10' : 'LB-22');
@@ -164,9 +164,9 @@ function* balance(attempt: Attempt, adds: boolean): Script {
     wasCopying ||= attempt.seen.running.some(Tasks.isMove);
     return hasMoveBegun(attempt);
   };
-  yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
+  yield* ifSupported(attempt, ...switched('stallClones', all), resumeBalance);
   if (attempt.can('stallClones') && (yield* awaitMove(attempt, note))) yield wait(1000);
-  yield* ifAble(attempt, ...switched('stallClones', all, false));
+  yield* ifSupported(attempt, ...switched('stallClones', all, false));
   // LB-19 demands a move only while no fault is in force.
   if (!(yield* awaitMove(attempt, note)))
     throw new ObstacleError(`no task of the Type BALANCE began within ${MOVE_LIMIT_MS / 1000} s`);
@@ -198,16 +198,16 @@ function* furtherBackends(attempt: Attempt): Script {
 
 /** A move that is given up must leave the old replica where it is, and must not end balancing. */
 function* hangingMove(attempt: Attempt): Script {
-  yield* ifAble(attempt, noBalance);
+  yield* ifSupported(attempt, noBalance);
   yield* shortenTimeouts(attempt);
   const all = yield* unevenTables(attempt, true);
-  yield* ifAble(attempt, ...switched('stallClones', all), resumeBalance);
+  yield* ifSupported(attempt, ...switched('stallClones', all), resumeBalance);
   if ((yield* awaitMove(attempt, () => attempt.seen.running.some(Tasks.isMove))) && (yield* awaitTimeout(attempt)))
     attempt.conclude(givenUp);
   // A new backend may make the balancer give up what it has begun.
   yield* waitFor(() => attempt.seen.running.some(Tasks.isMove), CLOSE_MS);
   yield addBackend(`b${all.length + 1}`);
-  yield* ifAble(attempt, ...switched('stallClones', all, false));
+  yield* ifSupported(attempt, ...switched('stallClones', all, false));
   yield* awaitFinishedMove(attempt);
 }
 

@@ -3,7 +3,7 @@ import { plainCluster } from '../../../model/plainCluster.ts';
 import { Cluster, Tasks } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script } from './definition.ts';
-import { ifAble, waitFor } from './steps.ts';
+import { ifSupported, waitFor } from './steps.ts';
 import {
   allTabletsOf,
   awaitHealth,
@@ -108,7 +108,7 @@ export function* tableBesideSpare(
   buckets = layout.buckets,
 ): Script<{ spare: string; holder: string }> {
   const [spare = '', holder = ''] = attempt.backends.toReversed();
-  yield* ifAble(attempt, noBalance);
+  yield* ifSupported(attempt, noBalance);
   yield* stop(attempt, spare);
   yield* create(attempt, { ...layout, buckets, replicationNum: attempt.backends.length - 1 });
   yield* write(attempt);
@@ -138,7 +138,7 @@ function* replace(attempt: Attempt): Script {
 
 function* readReplicasOn(attempt: Attempt, backend: string): Script {
   for (const { table, partition, bucket } of tabletsOf(attempt))
-    yield* ifAble(attempt, { do: 'readReplica', table, partition, bucket, backend });
+    yield* ifSupported(attempt, { do: 'readReplica', table, partition, bucket, backend });
   yield query;
 }
 
@@ -156,7 +156,7 @@ function* awaitClone(attempt: Attempt, backend: string, limitMs = repairStartMs(
 /** The destination of a repair crashes. The next repair meets a load, and a free backend that invites a full clone. */
 function* disturbedRepairs(attempt: Attempt): Script {
   const { spare, holder } = yield* tableBesideSpare(attempt);
-  const stall = (on: boolean): Script => ifAble(attempt, fault('stallClones', holder, on));
+  const stall = (on: boolean): Script => ifSupported(attempt, fault('stallClones', holder, on));
   yield* missLoads(attempt, holder);
   yield* stall(true);
   yield* start(attempt, holder);
@@ -184,7 +184,7 @@ function* loseSource(attempt: Attempt, destination: string, startMs: number): Sc
   yield* stop(attempt, source.name);
   yield* start(attempt, source.name);
   if (yield* awaitClone(attempt, destination)) yield* write(attempt);
-  yield* ifAble(attempt, fault('stallClones', destination, false));
+  yield* ifSupported(attempt, fault('stallClones', destination, false));
   yield* awaitCopies(attempt, destination);
   yield* readOnlyFrom(attempt, destination);
   attempt.conclude(interrupted);
@@ -193,7 +193,7 @@ function* loseSource(attempt: Attempt, destination: string, startMs: number): Sc
 function* fullCloneLosesSource(attempt: Attempt): Script {
   const { spare, holder } = yield* tableBesideSpare(attempt);
   yield* start(attempt, spare);
-  yield* ifAble(attempt, fault('stallClones', spare));
+  yield* ifSupported(attempt, fault('stallClones', spare));
   yield* stop(attempt, holder);
   yield* loseSource(attempt, spare, replacementStartMs(attempt));
 }
@@ -202,7 +202,7 @@ function* catchUpLosesSource(attempt: Attempt): Script {
   const last = attempt.backends.at(-1) ?? '';
   yield* create(attempt, layout);
   yield* missLoads(attempt, last);
-  yield* ifAble(attempt, fault('stallClones', last));
+  yield* ifSupported(attempt, fault('stallClones', last));
   yield* start(attempt, last);
   yield* loseSource(attempt, last, repairStartMs(attempt.profile));
 }

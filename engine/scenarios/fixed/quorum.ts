@@ -6,7 +6,7 @@ import type { Command } from '../../../model/scenario.ts';
 import { hasFixedPrimary } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, type Script } from './definition.ts';
-import { answerText, carryOut, ifAble } from './steps.ts';
+import { answerText, carryOut, ifSupported } from './steps.ts';
 import { awaitBackends, checkedLoad, checkedQuery, create, newLoad, start, stop, write } from './tabletSteps.ts';
 
 const justEnough: Goal = {
@@ -180,7 +180,7 @@ function* failingWrites(attempt: Attempt): Script {
 
 /** Tablets with one replica each lie on different backends, and nothing can repair them. */
 function* scatteredTablets(attempt: Attempt): Script {
-  yield* ifAble(attempt, noBalance);
+  yield* ifSupported(attempt, noBalance);
   yield* create(attempt, { replicationNum: 1, partitions: ['p1', 'p2'], buckets: 2 });
   yield* write(attempt);
   for (const backend of attempt.backends.slice(1)) {

@@ -6,7 +6,7 @@ import { Folders, Jobs } from '../../../properties/questions/index.ts';
 import { failing } from '../scripts/goals/snapshots/snapshotSteps.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
-import { carryOut, expectTimeFor, ifAble, waitFor, waitUntil } from './steps.ts';
+import { carryOut, expectTimeFor, ifSupported, waitFor, waitUntil } from './steps.ts';
 
 const succession: Goal = {
   situation: 'three snapshots in a row, after each of which the older ones are gone',
@@ -94,7 +94,7 @@ function* nextSnapshot(attempt: Attempt): Script {
 
 function* firstSnapshot(attempt: Attempt): Script {
   if (attempt.isRealTime && attempt.profile.snapshotIntervalMs > 1000 * INTERVAL_SECONDS)
-    yield* ifAble(attempt, snapshotInterval(INTERVAL_SECONDS));
+    yield* ifSupported(attempt, snapshotInterval(INTERVAL_SECONDS));
   yield* carryOut(attempt, snapshotsOn);
   expectTimeFor(attempt, 'each snapshot', viewOf(attempt).intervalMs, 'automated_cluster_snapshot_interval_seconds');
   if (!viewOf(attempt).jobs.some(Jobs.hasFinished)) yield* nextSnapshot(attempt);
@@ -134,7 +134,7 @@ function* failUploads(attempt: Attempt): Script {
   if (tries > 1 && !(yield* failsWith(attempt, ...denied(1, tries))))
     throw new ObstacleError('no job failed, although failStore denied its uploads');
   for (let nth = 2; nth <= MOST_UPLOADS; nth += 1) if (!(yield* failsWith(attempt, ...denied(nth, tries)))) break;
-  yield* ifAble(attempt, heal);
+  yield* ifSupported(attempt, heal);
 }
 
 /** An outage blocks deletions too, so it must begin while a job uploads. */

@@ -6,7 +6,7 @@ import { Slots } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { tableBesideSpare } from './clones.ts';
 import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
-import { carryOut, ifAble, waitFor, waitUntil } from './steps.ts';
+import { carryOut, ifSupported, waitFor, waitUntil } from './steps.ts';
 import {
   awaitHealth,
   create,
@@ -64,7 +64,7 @@ const fullClones: Goal = {
 
 /** Gives paths few slots where the target allows that. Says how many tablets ask for more than all those of a backend. */
 function* tabletsToFillSlots(attempt: Attempt): Script<number> {
-  yield* ifAble(attempt, noBalance, slotsPerPath(2));
+  yield* ifSupported(attempt, noBalance, slotsPerPath(2));
   yield* rounds(1, attempt.profile);
   const { slots, backends } = attempt.seen;
   const most =

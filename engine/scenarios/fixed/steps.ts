@@ -24,7 +24,7 @@ export function* carryOut(attempt: Attempt, ...commands: readonly Command[]): Sc
 }
 
 /** Sends those commands that the target has, which may refuse them. */
-export function* ifAble(attempt: Attempt, ...commands: readonly Command[]): Script {
+export function* ifSupported(attempt: Attempt, ...commands: readonly Command[]): Script {
   yield* commands.filter((command) => attempt.can(command.do));
 }
 

@@ -5,7 +5,7 @@ import type { TaskRow } from '../../../model/views/replication.ts';
 import { Limits, newLedger } from '../../../properties/questions/index.ts';
 import type { Attempt } from './attempt.ts';
 import type { Script } from './definition.ts';
-import { expectTimeFor, ifAble, waitFor } from './steps.ts';
+import { expectTimeFor, ifSupported, waitFor } from './steps.ts';
 import { repairStartMs } from './tabletSteps.ts';
 
 const ITEM = 'tablet_sched_min_clone_task_timeout_sec';
@@ -14,7 +14,7 @@ const SHORT_SECONDS = 15;
 /** Lowers the timeout of clones in real time, where the target allows that. */
 export function* shortenTimeouts(attempt: Attempt): Script {
   if (attempt.isRealTime && attempt.profile.cloneTimeoutMinMs > 1000 * SHORT_SECONDS)
-    yield* ifAble(attempt, setting(ITEM, SHORT_SECONDS));
+    yield* ifSupported(attempt, setting(ITEM, SHORT_SECONDS));
 }
 
 /** Whether a task that has ended was a clone, and brought nothing. */

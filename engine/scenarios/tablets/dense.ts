@@ -1,11 +1,10 @@
 import { definitionOf } from '../../../model/commands/definitions.ts';
-import type { DenseKind } from '../../../model/commands/kinds.ts';
 import { denseKinds } from '../../../model/commands/kinds.ts';
 import { type FaultSwitch, isSwitchKind } from '../../../model/commands/switches.ts';
 import { referenceRules } from '../../../model/replication/rules.ts';
 import type { State } from '../../../model/replication/state.ts';
 import { step } from '../../../model/replication/step.ts';
-import type { Command } from '../../../model/scenario.ts';
+import type { Command, DenseKind } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 import type { CommandGenerator, Emphasis } from '../walking/generators.ts';
 import { faultSwitch, onBackend } from './draws/backends.ts';

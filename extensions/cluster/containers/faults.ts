@@ -112,7 +112,7 @@ export function containerFaults(client: EngineCalls, cluster: FaultyCluster): Fa
           return ofBackends.inject(command, backend);
       }
     },
-    meansOf: () => means,
+    nameOfInjector: () => means,
     restore,
     confirm,
     heal,

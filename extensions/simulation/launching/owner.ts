@@ -26,7 +26,7 @@ export function faultsOf(supervisor: Supervisor, restart: (() => Promise<void>) 
       if (refusal !== null) throw new FaultRefused(`${backend.name}: ${refusal}`);
     },
     heal: async () => void (await supervisor.order('heal', null)),
-    meansOf: () => "the frontend: the backends are the kit's own",
+    nameOfInjector: () => "the frontend: the backends are the kit's own",
   };
 }
 

@@ -136,7 +136,7 @@ export class ConfirmedFaults implements FaultInjector {
   }
 
   #noBite(kind: CommandKind, seen: string): TargetError {
-    const means = this.#faults.meansOf?.(kind) ?? 'what makes the faults';
+    const means = this.#faults.nameOfInjector?.(kind) ?? 'what makes the faults';
     return new TargetError('unable', `${kind} does not bite: ${seen}; correct ${means}`);
   }
 }

@@ -91,7 +91,7 @@ class HookInjector implements FaultInjector {
     await this.#runProgram('restore', hook.run, { file, 'frontend.host': host }, timeoutSeconds);
   }
 
-  meansOf(kind: CommandKind): string {
+  nameOfInjector(kind: CommandKind): string {
     const fault = hookedFaults.find((each) => commandsOf(each).includes(kind)) ?? kind;
     const what = fault === kind ? 'run' : 'heal';
     return `the program under faults.${fault}.${what} in the faults file (${this.#hookFor(fault)[what][0]})`;

@@ -25,7 +25,7 @@ import {
 } from './exercise.ts';
 
 /** Who has which part in an exercise. */
-interface Cast {
+interface Roles {
   readonly victim: string;
   /** A backend that has a sound replica. */
   readonly helper: string;
@@ -36,7 +36,7 @@ const spare = 'b9';
 const addSpare = addBackend(spare);
 
 /** What happens to a replica, with the clause by which it is repaired. A backend that is gone for good gets a successor. */
-const damages: Readonly<Record<string, readonly [clause: string, commands: (cast: Cast) => readonly Command[]]>> = {
+const damages: Readonly<Record<string, readonly [clause: string, commands: (roles: Roles) => readonly Command[]]>> = {
   lags: ['R07', ({ victim }) => missedBy(victim, 2)],
   'lags-beside-a-free-backend': ['R07', ({ victim }) => [...missedBy(victim, 2), addSpare]],
   'lags-behind-compaction': [
@@ -56,7 +56,7 @@ const damages: Readonly<Record<string, readonly [clause: string, commands: (cast
 };
 
 /** What goes wrong while the repair is held up. */
-const troubles: Readonly<Record<string, (cast: Cast & { readonly heir: string }) => readonly Command[]>> = {
+const troubles: Readonly<Record<string, (roles: Roles & { readonly heir: string }) => readonly Command[]>> = {
   'loads-go-on': ({ all }) => [load(4), ...queries(all.length + 1)],
   'the-clone-times-out': () => [aLongTime, query],
   'clones-fail': ({ all }) => [
@@ -79,20 +79,20 @@ export function repairExercises(random: Random): readonly Exercise[] {
       // With two replicas the source of a clone is forced, with three a majority is left.
       const count = trouble === 'loads-go-on' ? 3 : 2 + ((first + nth) % 2);
       const backends = backendsOf(count, (first + nth) % 4 < 2 ? ['HDD'] : ['HDD', 'HDD']);
-      const cast = castOf(namesOf(backends), random);
-      const damaged = damaging(cast);
-      const present = damaged.includes(addSpare) ? [...cast.all, spare] : cast.all;
+      const roles = castOf(namesOf(backends), random);
+      const damaged = damaging(roles);
+      const present = damaged.includes(addSpare) ? [...roles.all, spare] : roles.all;
       const commands = [
         ...[create(count, { writeQuorum: count === 2 ? 'ONE' : 'MAJORITY' }), load(1)],
         ...[
-          ...switched('stallClones', cast.all),
+          ...switched('stallClones', roles.all),
           ...damaged,
           ...switched('stallClones', [spare]),
           ...queries(count),
           aWhile,
         ],
         ...[
-          ...troubling({ ...cast, heir: present.includes(spare) && clause !== 'R07' ? spare : cast.victim }),
+          ...troubling({ ...roles, heir: present.includes(spare) && clause !== 'R07' ? spare : roles.victim }),
           ...recovery(present),
         ],
       ].filter((command) => !('backend' in command) || present.includes(command.backend));
@@ -109,7 +109,7 @@ export function repairExercises(random: Random): readonly Exercise[] {
   });
 }
 
-function castOf(all: readonly string[], random: Random): Cast {
+function castOf(all: readonly string[], random: Random): Roles {
   const hit = random.below(all.length);
   return { all, victim: all[hit] ?? '', helper: all[(hit + 1) % all.length] ?? '' };
 }

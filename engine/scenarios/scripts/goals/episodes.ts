@@ -5,7 +5,7 @@ import type { Suite } from '../../../../properties/questions/index.ts';
 import type { Random } from '../../random.ts';
 import { fitted } from '../../tablets/fitting.ts';
 import type { WalkOptions } from '../../walking/plan.ts';
-import type { Cast } from './script.ts';
+import type { Roles } from './script.ts';
 import { type Script, type Stage, stagesOf } from './situation.ts';
 import { disaster, protectedData } from './snapshots/restores.ts';
 import { failingStore, killedFrontend, switchingOff } from './snapshots/retention.ts';
@@ -29,7 +29,7 @@ import { statements } from './tablets/statements.ts';
 import { deadBackend, deadDestination, hangingClones } from './tablets/timeouts.ts';
 
 /** Writes an episode for the cluster that is there. */
-export type Author = (cast: Cast, topology: Topology) => Script;
+export type Author = (roles: Roles, topology: Topology) => Script;
 
 /**
  * The plan for replicated tablets, the most valuable episode first. Those in one row need nothing but tables of their own, and run side by
@@ -127,8 +127,8 @@ export function episodeOf(
   const { profile, suite, capabilities } = options;
   const all = topology.backends.map(({ name }) => name);
   const [one = '', other = ''] = [...all, ...all].slice(random.below(Math.max(1, all.length)));
-  const cast = { one, other, all, profile, capabilities, misses, isPlayed: options.sharesFaults === true };
-  const stages = stagesOf(author(cast, topology)).map((stage) => ({
+  const roles = { one, other, all, profile, capabilities, misses, isPlayed: options.sharesFaults === true };
+  const stages = stagesOf(author(roles, topology)).map((stage) => ({
     ...stage,
     commands: fitted(stage.commands, options).commands,
   }));

@@ -13,7 +13,7 @@ import type { Command } from '../../../../model/scenario.ts';
 import { Cluster } from '../../../../properties/questions/index.ts';
 
 /** The backends in the roles of an episode, and what is known of the target. */
-export interface Cast {
+export interface Roles {
   readonly one: string;
   readonly other: string;
   readonly all: readonly string[];
@@ -41,12 +41,12 @@ export function table(name: string, replicationNum: number, buckets: number, wri
 }
 
 /** Reads the first tablet of a table from every backend. Those that have none of it refuse. */
-export function readEverywhere(name: string, { all }: Cast): Command[] {
+export function readEverywhere(name: string, { all }: Roles): Command[] {
   return all.map((backend) => ({ do: 'readReplica', table: name, partition: 'p1', bucket: 0, backend }));
 }
 
 /** Commands that make a situation likelier, without those that the target cannot carry out. */
-export function ifAble({ capabilities }: Cast, ...commands: readonly Command[]): Command[] {
+export function ifSupported({ capabilities }: Roles, ...commands: readonly Command[]): Command[] {
   return commands.filter((command) => capabilities.has(command.do));
 }
 
@@ -54,7 +54,7 @@ export function ifAble({ capabilities }: Cast, ...commands: readonly Command[]):
  * A table with a replica of each tablet on every backend. The last ones are added by repairs: made at once, all tablets would list their
  * backends in one order, and a target that takes the first of several would decide alike for all of them.
  */
-export function tableEverywhere(name: string, buckets: number, { all, profile }: Cast): Command[] {
+export function tableEverywhere(name: string, buckets: number, { all, profile }: Roles): Command[] {
   return [
     table(name, all.length - 1, buckets),
     replicate(name, all.length),

@@ -9,7 +9,7 @@ import {
 } from '../../../../../model/commands/script.ts';
 import type { Command, Topology } from '../../../../../model/scenario.ts';
 import type { Restore, RestoredFrontend } from '../../../../../model/snapshot/commands.ts';
-import type { Cast } from '../script.ts';
+import type { Roles } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import { create, jobsFailingAt, jobUntilFile, next, oneJob } from './snapshotSteps.ts';
 
@@ -85,7 +85,7 @@ export function protectedData(): Script {
 }
 
 /** A damaged snapshot is not restored, and its copy is, also after a try that was broken off. */
-export function disaster(_: Cast, { sharedData }: Topology): Script {
+export function disaster(_: Roles, { sharedData }: Topology): Script {
   const names = (sharedData?.volumes ?? []).map(({ name }) => name);
   const placesBelow = (folder: string) => names.map((name, nth) => ({ name, location: `${folder}/volume${nth + 1}` }));
   const copiesTo = (folder: string): readonly Command[] =>

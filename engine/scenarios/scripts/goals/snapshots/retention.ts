@@ -10,7 +10,7 @@ import {
 } from '../../../../../model/commands/script.ts';
 import type { Topology } from '../../../../../model/scenario.ts';
 import { snapshotParts } from '../../../../../model/snapshot/commands.ts';
-import type { Cast } from '../script.ts';
+import type { Roles } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import {
   create,
@@ -65,7 +65,7 @@ export function failingStore(): Script {
 }
 
 /** OFF without a job under way and with one, and ON with another volume. */
-export function switchingOff(_: Cast, { sharedData }: Topology): Script {
+export function switchingOff(_: Roles, { sharedData }: Topology): Script {
   const volume = sharedData?.volumes.at(-1)?.name ?? '';
   return [
     { do: 'enableSnapshots', volume: 'no_such_volume' },
@@ -87,7 +87,7 @@ export function switchingOff(_: Cast, { sharedData }: Topology): Script {
 }
 
 /** The frontend is killed while a job uploads, while it deletes, and after OFF. */
-export function killedFrontend(_: Cast, { sharedData }: Topology): Script {
+export function killedFrontend(_: Roles, { sharedData }: Topology): Script {
   return [
     ...create({ kind: 'database', name: 'd1' }, { kind: 'table', name: 't1', database: 'd1' }),
     write('l1', 't1'),

@@ -12,12 +12,12 @@ import {
   wait,
 } from '../../../../../model/commands/script.ts';
 import type { Command } from '../../../../../model/scenario.ts';
-import { type Cast, fewSlots, queueingMs, STATISTICS_MS, table } from '../script.ts';
+import { fewSlots, queueingMs, type Roles, STATISTICS_MS, table } from '../script.ts';
 
 /** Slow scripts for what a random walk hardly ever builds up. They have shown deviations of releases, and come after the plan. */
 
 /** A database is dropped while repairs of its tablets wait. */
-export function droppedDatabase({ all, profile }: Cast): readonly Command[] {
+export function droppedDatabase({ all, profile }: Roles): readonly Command[] {
   return [
     fewSlots,
     table('t1', 2, 8 * all.length),
@@ -33,7 +33,7 @@ export function droppedDatabase({ all, profile }: Cast): readonly Command[] {
 }
 
 /** More repairs than the queue holds, all of which hang until they time out. A hint for another table arrives meanwhile. */
-export function backlog({ one, other, all, profile }: Cast): readonly Command[] {
+export function backlog({ one, other, all, profile }: Roles): readonly Command[] {
   return [
     fewSlots,
     noBalance,
@@ -55,7 +55,7 @@ export function backlog({ one, other, all, profile }: Cast): readonly Command[] 
 }
 
 /** Hinted repairs fail and are queued again. Task times are whole seconds, so it takes several hints until one clearly precedes a task. */
-export function failingRepairs({ all, profile }: Cast): readonly Command[] {
+export function failingRepairs({ all, profile }: Roles): readonly Command[] {
   const round = wait(profile.checkerIntervalMs + profile.schedulerIntervalMs);
   return [
     fewSlots,
@@ -68,7 +68,7 @@ export function failingRepairs({ all, profile }: Cast): readonly Command[] {
 }
 
 /** A hinted repair hangs for longer than a round of the checker. Then its database is dropped. */
-export function hangingRepair({ all, profile }: Cast): readonly Command[] {
+export function hangingRepair({ all, profile }: Roles): readonly Command[] {
   return [
     table('t1', 2, 1),
     ...switched('stallClones', all),
@@ -81,7 +81,7 @@ export function hangingRepair({ all, profile }: Cast): readonly Command[] {
 }
 
 /** A backend loses its replicas of a table. Tablets then move to it, and repairs come in between. */
-export function emptiedBackend({ one, other, all, profile }: Cast): readonly Command[] {
+export function emptiedBackend({ one, other, all, profile }: Roles): readonly Command[] {
   return [
     fewSlots,
     noBalance,
@@ -107,7 +107,7 @@ export function emptiedBackend({ one, other, all, profile }: Cast): readonly Com
  * A small table and a large one batch on different backends, so that spreading the small one adds to the higher load. They get there by
  * losing replicas: those on the fullest backends go, by statistics that are renewed in between.
  */
-export function crowdedTables({ all, profile }: Cast): readonly Command[] {
+export function crowdedTables({ all, profile }: Roles): readonly Command[] {
   const crowded = (name: string, buckets: number): readonly Command[] => [
     table(name, 3, buckets),
     replicate(name, 1),
@@ -126,7 +126,7 @@ export function crowdedTables({ all, profile }: Cast): readonly Command[] {
 }
 
 /** A replica misses a load that stays committed, so that no repair can bring it up to date. */
-export function missedCommit({ one, all, profile }: Cast): readonly Command[] {
+export function missedCommit({ one, all, profile }: Roles): readonly Command[] {
   return [
     ...times(3, (nth) => [table(`t${nth}`, 3, 1)]),
     ...switched('failWrites', [one]),

@@ -12,12 +12,12 @@ import {
 } from '../../../../../model/commands/script.ts';
 import type { Command } from '../../../../../model/scenario.ts';
 import {
-  type Cast,
   deathMs,
-  ifAble,
+  ifSupported,
   neglectMs,
   queueingMs,
   quickPublication,
+  type Roles,
   readEverywhere,
   someTablet,
   startMs,
@@ -44,32 +44,32 @@ function isCopied(seen: Observation): boolean {
  * A backend misses a load of many tablets. It misses the publication, or is down: a release refuses the whole load when a primary replica
  * cannot write.
  */
-export function missed(label: string, name: string, backend: string, cast: Cast): Command[] {
-  if (cast.capabilities.has('stallPublish'))
-    return [...ifAble(cast, quickPublication), ...switched('stallPublish', [backend]), load(label, name)];
-  return whileDown(backend, cast, [load(label, name)]);
+export function missed(label: string, name: string, backend: string, roles: Roles): Command[] {
+  if (roles.capabilities.has('stallPublish'))
+    return [...ifSupported(roles, quickPublication), ...switched('stallPublish', [backend]), load(label, name)];
+  return whileDown(backend, roles, [load(label, name)]);
 }
 
 /** Longer than it takes to call a backend dead, to load, and to boot it. */
 const OUTAGE_SECONDS = 300;
 
 /** Commands during a tolerated outage. A tuned cluster would give the backend up, and replace the replicas that were meant to lag. */
-function whileDown(backend: string, cast: Cast, commands: readonly Command[]): Command[] {
+function whileDown(backend: string, roles: Roles, commands: readonly Command[]): Command[] {
   const outage: Command[] = [
     crash(backend),
-    wait(deathMs(cast.profile)),
+    wait(deathMs(roles.profile)),
     ...commands,
     { do: 'restartBackend', backend },
   ];
-  const seconds = cast.profile.backendDownToleranceMs / 1000;
+  const seconds = roles.profile.backendDownToleranceMs / 1000;
   if (seconds === 0 || seconds >= OUTAGE_SECONDS) return outage;
-  const tolerate = (value: number) => ifAble(cast, setting('tablet_sched_be_down_tolerate_time_s', value));
+  const tolerate = (value: number) => ifSupported(roles, setting('tablet_sched_be_down_tolerate_time_s', value));
   return [...tolerate(OUTAGE_SECONDS), ...outage, ...tolerate(seconds)];
 }
 
 /** Replicas lag while a backend is free, so that both kinds of clone are possible. Queries and views are asked before the repair ends. */
-export function laggingReplicas(cast: Cast): Script {
-  const { one, all, profile, capabilities } = cast;
+export function laggingReplicas(roles: Roles): Script {
+  const { one, all, profile, capabilities } = roles;
   const asked: Script = [
     expecting(reads('a query while replicas lag', 'DU-1', lags), query),
     ...viewsWhile('replicas lag', 'VERSION_ERROR', lags),
@@ -77,19 +77,19 @@ export function laggingReplicas(cast: Cast): Script {
   const repaired = clone('a replica that has missed one load is repaired in place', 'CL-13');
   // A real backend may give up a stalled clone, so CL-13 does not judge that repair, and needs an undisturbed one.
   const isExcused = !capabilities.has('virtualTime') && capabilities.has('stallClones');
-  const undisturbed = expecting(repaired, ...missed('l3', 't1', one, cast), ...untilRest(neglectMs(profile), profile));
+  const undisturbed = expecting(repaired, ...missed('l3', 't1', one, roles), ...untilRest(neglectMs(profile), profile));
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     table('t1', all.length - 1, 2 * all.length),
     load('l1', 't1'),
-    ...ifAble(cast, ...switched('stallClones', [one])),
-    ...missed('l2', 't1', one, cast),
+    ...ifSupported(roles, ...switched('stallClones', [one])),
+    ...missed('l2', 't1', one, roles),
     ...asked,
     expecting(repaired, wait(startMs(profile))),
     ...asked,
     expecting(
       [repaired, clone('the repaired replica stays the same one', 'CL-1')],
-      ...ifAble(cast, ...switched('stallClones', [one], false)),
+      ...ifSupported(roles, ...switched('stallClones', [one], false)),
       ...untilRest(neglectMs(profile), profile),
     ),
     ...(isExcused ? [undisturbed] : []),
@@ -101,8 +101,8 @@ export function laggingReplicas(cast: Cast): Script {
  * A replica misses loads that the others then compact. In real time its backend is down meanwhile, if possible: a living replica is often
  * repaired before the compactions end. Otherwise its writes fail. That fails a load whose primary it is, so there are several loads.
  */
-export function compactedVersions(cast: Cast): Script {
-  const { one, all, profile, capabilities } = cast;
+export function compactedVersions(roles: Roles): Script {
+  const { one, all, profile, capabilities } = roles;
   const sources = all.filter((backend) => backend !== one);
   const meanwhile = [
     ...['l2', 'l3', 'l4'].map((label) => load(label, 't1')),
@@ -113,7 +113,7 @@ export function compactedVersions(cast: Cast): Script {
   return [
     table('t1', all.length, 1),
     load('l1', 't1'),
-    ...(isDown ? whileDown(one, cast, meanwhile) : [...switched('failWrites', [one]), ...meanwhile, heal]),
+    ...(isDown ? whileDown(one, roles, meanwhile) : [...switched('failWrites', [one]), ...meanwhile, heal]),
     expecting(
       clone('a replica whose missing versions were compacted is repaired', 'CL-5'),
       ...untilRest(neglectMs(profile), profile),
@@ -123,10 +123,10 @@ export function compactedVersions(cast: Cast): Script {
 }
 
 /** A tablet gets one more replica, and is loaded and read during the clone. Then all of its replicas are read. */
-export function loadDuringClone(cast: Cast): Script {
-  const { all, profile } = cast;
+export function loadDuringClone(roles: Roles): Script {
+  const { all, profile } = roles;
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     table('t1', 1, 1),
     load('l1', 't1'),
     ...switched('stallClones', all),
@@ -140,7 +140,7 @@ export function loadDuringClone(cast: Cast): Script {
     expecting(reads('a query while a replica is copied', 'DU-1', isCopied), query),
     heal,
     ...untilRest(neglectMs(profile), profile),
-    expecting(reads('the new replica after a load during its clone', 'CL-8'), ...readEverywhere('t1', cast)),
+    expecting(reads('the new replica after a load during its clone', 'CL-8'), ...readEverywhere('t1', roles)),
   ];
 }
 
@@ -148,8 +148,8 @@ export function loadDuringClone(cast: Cast): Script {
 const BETWEEN_CLONES_MS = 20_000;
 
 /** A tablet gets two more replicas, one after the other, and each of them is read. */
-export function twoFullClones(cast: Cast): Script {
-  const { profile, misses } = cast;
+export function twoFullClones(roles: Roles): Script {
+  const { profile, misses } = roles;
   return [
     table('t1', 1, 1),
     load('l1', 't1'),
@@ -159,14 +159,14 @@ export function twoFullClones(cast: Cast): Script {
     ...untilRest(2 * queueingMs(profile) + BETWEEN_CLONES_MS * 3 ** Math.min(misses, 2), profile),
     expecting(
       clone('replicas that were copied in full read the same', ['CL-3', 'CL-4', 'CL-12']),
-      ...readEverywhere('t1', cast),
+      ...readEverywhere('t1', roles),
     ),
     expecting(about('publication of loads')('the order of two loads', 'WQ-9'), query),
   ];
 }
 
 /** Every partition of a table lacks replicas, and nobody gives a hint. */
-export function missingReplicas({ all, profile }: Cast): Script {
+export function missingReplicas({ all, profile }: Roles): Script {
   const partitions = ['p1', 'p2', 'p3'];
   return [
     { do: 'createTable', table: 't1', replicationNum: 2, partitions, buckets: all.length },

@@ -15,7 +15,7 @@ import type { Profile } from '../../../../../model/profile.ts';
 import type { Command } from '../../../../../model/scenario.ts';
 import { settleMs } from '../../../../../properties/questions/index.ts';
 import { freeName } from '../../../walking/freeName.ts';
-import { type Cast, neglectMs, STATISTICS_MS, table, untilRest } from '../script.ts';
+import { neglectMs, type Roles, STATISTICS_MS, table, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 
 const members = about('leaders, backends and disks that go');
@@ -24,7 +24,7 @@ const members = about('leaders, backends and disks that go');
  * The leader goes while it has a hint, which stays because the only replica is bad, and before it has begun a repair. Its journal holds
  * each statement about a table, and one that takes another back. What the scheduler writes there is tried by batches.
  */
-export function newLeader({ all, profile }: Cast): Script {
+export function newLeader({ all, profile }: Roles): Script {
   return [
     noBalance,
     table('t1', 2, all.length),
@@ -48,7 +48,7 @@ export function newLeader({ all, profile }: Cast): Script {
 }
 
 /** A backend is decommissioned in vain, and then for a moment. Another one joins, and leaves again while it is empty. */
-export function decommissions({ one, all, profile }: Cast): Script {
+export function decommissions({ one, all, profile }: Roles): Script {
   const newcomer = freeName('b', all);
   return [
     noBalance,
@@ -65,7 +65,7 @@ export function decommissions({ one, all, profile }: Cast): Script {
 }
 
 /** A backend with replicas is decommissioned until it has left. */
-export function leavingBackend({ one, all, profile }: Cast): Script {
+export function leavingBackend({ one, all, profile }: Roles): Script {
   return [
     noBalance,
     table('t1', 2, all.length),
@@ -86,20 +86,20 @@ function untilLeft(profile: Profile): Command[] {
 }
 
 /** A replica loses its data without a word, while its table is in use. */
-export function lostData(cast: Cast): Script {
-  const { one } = cast;
+export function lostData(roles: Roles): Script {
+  const { one } = roles;
   return [
-    ...loadedTable(cast),
+    ...loadedTable(roles),
     // A backend has no replica of one tablet, and refuses to lose that.
     ...[0, 1].map((bucket): Command => ({ do: 'loseReplica', table: 't1', partition: 'p1', bucket, backend: one })),
     query,
-    expecting(members('a replica has lost its data', 'DU-2'), ...untilRepaired(cast)),
+    expecting(members('a replica has lost its data', 'DU-2'), ...untilRepaired(roles)),
     query,
   ];
 }
 
 /** The only replica of a tablet is unusable for a while. Where nothing brings it back, it is just lost. */
-export function passingFault({ all, profile, isPlayed }: Cast): Script {
+export function passingFault({ all, profile, isPlayed }: Roles): Script {
   const first = { table: 't1', partition: 'p1', bucket: 0 };
   return [
     table('t1', 1, 1),
@@ -113,21 +113,21 @@ export function passingFault({ all, profile, isPlayed }: Cast): Script {
 }
 
 /** A disk breaks and is replaced. */
-export function brokenDisk(cast: Cast): Script {
+export function brokenDisk(roles: Roles): Script {
   return [
-    ...loadedTable(cast),
-    { do: 'failDisk', backend: cast.other, disk: 0 },
-    expecting(members('a disk has failed', 'DU-2'), ...untilRepaired(cast)),
-    { do: 'replaceDisk', backend: cast.other, disk: 0 },
+    ...loadedTable(roles),
+    { do: 'failDisk', backend: roles.other, disk: 0 },
+    expecting(members('a disk has failed', 'DU-2'), ...untilRepaired(roles)),
+    { do: 'replaceDisk', backend: roles.other, disk: 0 },
     wait(STATISTICS_MS / 2),
     query,
   ];
 }
 
-function loadedTable({ all }: Cast): Command[] {
+function loadedTable({ all }: Roles): Command[] {
   return [noBalance, table('t1', all.length - 1, all.length), load('l1', 't1')];
 }
 
-function untilRepaired({ profile }: Cast): Command[] {
+function untilRepaired({ profile }: Roles): Command[] {
   return untilRest(settleMs(profile, profile.cloneTimeoutMinMs) + neglectMs(profile), profile);
 }

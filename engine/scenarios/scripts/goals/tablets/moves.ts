@@ -12,7 +12,7 @@ import {
   wait,
 } from '../../../../../model/commands/script.ts';
 import { Cluster, Tablets, Tasks } from '../../../../../properties/questions/index.ts';
-import { type Cast, ifAble, neglectMs, STATISTICS_MS, table, untilRest } from '../script.ts';
+import { ifSupported, neglectMs, type Roles, STATISTICS_MS, table, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 
 const balancing = about('balancing');
@@ -38,10 +38,10 @@ const LONGEST_ROUNDS = 10;
  * While balancing is off a backend loses most of its replicas of a table. It keeps some, so that a move could also go the wrong way. Another
  * backend loses those of a smaller table, so that the source of a move is not always the fullest backend. Then balancing is switched on, and the first moves hang long enough to be seen.
  */
-export function unevenTable(cast: Cast): Script {
-  const { one, other, all, profile } = cast;
+export function unevenTable(roles: Roles): Script {
+  const { one, other, all, profile } = roles;
   const round = wait(STATISTICS_MS + 2 * profile.schedulerIntervalMs);
-  const holding = (on: boolean) => ifAble(cast, ...switched('stallClones', all, on));
+  const holding = (on: boolean) => ifSupported(roles, ...switched('stallClones', all, on));
   const counted = score('the statistics after replicas have moved', ['LB-17', 'LB-20']);
   const moving = [
     counted,
@@ -49,7 +49,7 @@ export function unevenTable(cast: Cast): Script {
     about('clone slots')('the slots of a move', 'SL-9'),
   ];
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     table('t1', 2, 4 * all.length),
     load('l1', 't1'),
     ...times(3 * all.length, (nth) => [markBad(one, { bucket: nth - 1 })]),
@@ -58,7 +58,7 @@ export function unevenTable(cast: Cast): Script {
     ...untilRest(neglectMs(profile), profile),
     expecting([balancing('the load is uneven while balancing is off', 'LB-9', staysUneven), counted], round),
     ...holding(true),
-    ...ifAble(cast, manySlots, resumeBalance),
+    ...ifSupported(roles, manySlots, resumeBalance),
     expecting(moving, wait(STATISTICS_MS), ...rounds(1, profile)),
     { do: 'showProc', path: '/cluster_balance/balance_stat' },
     expecting(

@@ -9,7 +9,7 @@ import {
   wait,
 } from '../../../../../model/commands/script.ts';
 import type { Command } from '../../../../../model/scenario.ts';
-import { type Cast, neglectMs, readEverywhere, startMs, table, untilRest } from '../script.ts';
+import { neglectMs, type Roles, readEverywhere, startMs, table, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 
 const begin = (label: string, name: string): Command => ({
@@ -27,8 +27,8 @@ const inTwoPhases: readonly Command[] = [
 ];
 
 /** Loads stay open while one table gets a replica, whose clone is reported twice, and another is told to give one up. */
-export function openLoads(cast: Cast): Script {
-  const { all, profile } = cast;
+export function openLoads(roles: Roles): Script {
+  const { all, profile } = roles;
   const judged = [
     about('incremental or full clone')('a clone is reported twice', 'CL-11'),
     about('removal of the right replica')('a surplus replica has a load that is still open', 'SC-18'),
@@ -52,9 +52,9 @@ export function openLoads(cast: Cast): Script {
     { do: 'abortLoad', load: 'l4' },
     { do: 'commitLoad', load: 'l3' },
     query,
-    ...(cast.capabilities.has('prepareLoad') ? inTwoPhases : []),
+    ...(roles.capabilities.has('prepareLoad') ? inTwoPhases : []),
     heal,
     ...untilRest(neglectMs(profile), profile),
-    ...readEverywhere('t1', cast),
+    ...readEverywhere('t1', roles),
   ];
 }

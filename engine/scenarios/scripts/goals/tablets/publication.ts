@@ -1,6 +1,6 @@
 /**
- * Scripted scenarios in which committed loads are published late. Each function gets a `Cast`: the names of all backends, two of them
- * (`one` and `other`) to aim faults at, and the target's timings. `ifAble` leaves out the commands that the target lacks, and `expecting`
+ * Scripted scenarios in which committed loads are published late. Each function gets `Roles`: the names of all backends, two of them
+ * (`one` and `other`) to aim faults at, and the target's timings. `ifSupported` leaves out the commands that the target lacks, and `expecting`
  * marks the commands after which the named situation must have been seen.
  */
 import {
@@ -16,7 +16,7 @@ import {
   wait,
 } from '../../../../../model/commands/script.ts';
 import { settleMs } from '../../../../../properties/questions/index.ts';
-import { type Cast, deathMs, ifAble, startMs, table, tableEverywhere, untilRest } from '../script.ts';
+import { deathMs, ifSupported, type Roles, startMs, table, tableEverywhere, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import { hasLeaving } from './removal.ts';
 
@@ -26,7 +26,7 @@ const publication = about('publication of loads');
 const REPAIR_ROUNDS = 7;
 
 /** A load is committed while no backend publishes it, until they all do. */
-export function latePublication({ all, profile }: Cast): Script {
+export function latePublication({ all, profile }: Roles): Script {
   return [
     table('t1', 3, all.length, 'MAJORITY'),
     ...switched('stallPublish', all),
@@ -44,12 +44,12 @@ export function latePublication({ all, profile }: Cast): Script {
 /**
  * A load is committed while no backend publishes it. That keeps the surplus replicas of another partition from going, and meanwhile some of those that were to stay turn bad.
  */
-export function stalledPublication(cast: Cast): Script {
-  const { all, profile } = cast;
+export function stalledPublication(roles: Roles): Script {
+  const { all, profile } = roles;
   const partitions = ['p1', 'p2'];
   const buckets = 2 * all.length;
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     { do: 'createTable', table: 't1', replicationNum: 2, partitions, buckets },
     { do: 'load', load: 'l1', table: 't1', partitions },
     ...switched('stallPublish', all),
@@ -78,12 +78,12 @@ export function stalledPublication(cast: Cast): Script {
  * One replica misses a visible load and a committed one, another only the committed one. A release cannot bring either of them up to date
  * then, but the first must still get what is visible.
  */
-export function twoLaggingReplicas(cast: Cast): Script {
-  const { one, other, all, profile } = cast;
+export function twoLaggingReplicas(roles: Roles): Script {
+  const { one, other, all, profile } = roles;
   const dying = (backend: string): Script => [crash(backend), wait(deathMs(profile))];
   return [
-    ...ifAble(cast, noBalance),
-    ...tableEverywhere('t1', all.length, cast),
+    ...ifSupported(roles, noBalance),
+    ...tableEverywhere('t1', all.length, roles),
     ...dying(one),
     load('l1', 't1'),
     ...dying(other),

@@ -1,7 +1,7 @@
 import type { Observation } from '../../../../../adapters/adapter.ts';
 import { load, noBalance, replicate, rounds, switched, wait } from '../../../../../model/commands/script.ts';
 import type { Command } from '../../../../../model/scenario.ts';
-import { type Cast, fewSlots, quickPublication, startMs, table, tableEverywhere } from '../script.ts';
+import { fewSlots, quickPublication, type Roles, startMs, table, tableEverywhere } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import { missed } from './clones.ts';
 
@@ -19,7 +19,7 @@ function isFullAt(end: 'SrcBe' | 'DestBe') {
 }
 
 /** One more round may go by the old number, so it passes before there is anything to repair. */
-function withFewSlots({ profile }: Cast): Command[] {
+function withFewSlots({ profile }: Roles): Command[] {
   return [fewSlots, noBalance, ...rounds(1, profile)];
 }
 
@@ -31,13 +31,13 @@ function hasWaiting({ pending }: Observation): boolean {
  * Many lagging replicas on one backend compete for its slots, while their sources have some to spare. Then a hint comes for those of
  * one partition, is withdrawn, and the clones go on.
  */
-export function busyDestination(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function busyDestination(roles: Roles): Script {
+  const { one, all, profile } = roles;
   const partitions = ['p1', 'p2'];
   const competing = [order('urgent tasks compete with others', 'SC-2'), order('equal tasks compete', 'SC-3')];
-  const lagging = missed('l1', 't1', one, cast).map((each) => (each.do === 'load' ? { ...each, partitions } : each));
+  const lagging = missed('l1', 't1', one, roles).map((each) => (each.do === 'load' ? { ...each, partitions } : each));
   return [
-    ...withFewSlots(cast),
+    ...withFewSlots(roles),
     { do: 'createTable', table: 't1', replicationNum: 3, partitions, buckets: 2 * all.length, writeQuorum: 'ONE' },
     ...switched('stallClones', [one]),
     ...lagging,
@@ -67,12 +67,12 @@ export function busyDestination(cast: Cast): Script {
 }
 
 /** One backend alone has published a load, and so is the only source for all others, whose slots are free. */
-export function onlySource(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function onlySource(roles: Roles): Script {
+  const { one, all, profile } = roles;
   const others = all.filter((backend) => backend !== one);
   return [
     noBalance,
-    ...tableEverywhere('t1', 2 * all.length, cast),
+    ...tableEverywhere('t1', 2 * all.length, roles),
     fewSlots,
     ...switched('stallClones', others),
     quickPublication,
@@ -87,22 +87,22 @@ export function onlySource(cast: Cast): Script {
 }
 
 /** Hanging clones take all slots, and then lagging replicas need their sources as well. */
-export function busySources(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function busySources(roles: Roles): Script {
+  const { one, all, profile } = roles;
   return [
-    ...withFewSlots(cast),
+    ...withFewSlots(roles),
     table('t1', 1, 4 * all.length),
     table('t2', 3, all.length),
     ...switched('stallClones', all),
     replicate('t1', 2),
     repair('t1'),
-    ...missed('l1', 't2', one, cast),
+    ...missed('l1', 't2', one, roles),
     expecting(slots('a repair waits while a source is busy', 'SL-12'), wait(startMs(profile)), ...rounds(2, profile)),
   ];
 }
 
 /** Hints are given before the checker has seen anything; several times, because a round of it may fall into the statement. */
-export function earlyHints({ all, profile }: Cast): Script {
+export function earlyHints({ all, profile }: Roles): Script {
   const hinted = (name: string): Script => [
     table(name, 2, all.length),
     replicate(name, 3),
@@ -117,7 +117,7 @@ export function earlyHints({ all, profile }: Cast): Script {
  * A release drops a hint within a round of the checker unless one of its tablets is unhealthy and has no task. So the only replicas of
  * these tablets are bad: nobody can repair them, and a hint that is gone was withdrawn.
  */
-export function withdrawnHints({ all }: Cast): Script {
+export function withdrawnHints({ all }: Roles): Script {
   const partitions = ['p1', 'p2'];
   const create = (name: string): Command => ({
     do: 'createTable',

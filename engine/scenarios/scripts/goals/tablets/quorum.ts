@@ -1,7 +1,7 @@
 import type { Observation } from '../../../../../adapters/adapter.ts';
 import { load, markBad, replicate, switched, times } from '../../../../../model/commands/script.ts';
 import { Tablets } from '../../../../../properties/questions/index.ts';
-import { type Cast, someTablet, table } from '../script.ts';
+import { type Roles, someTablet, table } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 
 const quorum = about('write quorum');
@@ -41,7 +41,7 @@ export function everyReplica(): Script {
 }
 
 /** Both sides of the quorum ONE. */
-export function oneReplica({ all }: Cast): Script {
+export function oneReplica({ all }: Roles): Script {
   return [
     ...loadInto('ONE', 1, 3, 'enough'),
     table('t1', 1, 1, 'ONE'),
@@ -51,7 +51,7 @@ export function oneReplica({ all }: Cast): Script {
 }
 
 /** A backend cannot write. Tables of a single tablet make it the primary of some loads and a secondary of others. */
-export function failingWrites({ all, misses }: Cast): Script {
+export function failingWrites({ all, misses }: Roles): Script {
   // A target may leave its last backend empty.
   const one = all[misses % all.length] ?? '';
   const count = 2 * all.length;

@@ -10,7 +10,7 @@ import {
   wait,
 } from '../../../../../model/commands/script.ts';
 import { Tablets } from '../../../../../properties/questions/index.ts';
-import { type Cast, ifAble, neglectMs, someTablet, table, untilRest } from '../script.ts';
+import { ifSupported, neglectMs, type Roles, someTablet, table, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import { lags, missed } from './clones.ts';
 import { statusesWhile } from './statements.ts';
@@ -27,7 +27,7 @@ export function hasLeaving(seen: Observation): boolean {
 }
 
 /** With two replicas, a source or a victim that is taken at random is the wrong one for half of the tablets. */
-export function badReplicas({ one, all, profile }: Cast): Script {
+export function badReplicas({ one, all, profile }: Roles): Script {
   const buckets = 4 * all.length;
   const judged = [
     removal('a bad replica goes, and the sound ones stay', 'SC-17', hasBad),
@@ -44,14 +44,14 @@ export function badReplicas({ one, all, profile }: Cast): Script {
 }
 
 /** Replicas lag and cannot be repaired, and then their tablets need one replica less. */
-export function laggingSurplus(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function laggingSurplus(roles: Roles): Script {
+  const { one, all, profile } = roles;
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     table('t1', 3, 2 * all.length),
     load('l1', 't1'),
     ...switched('failClones', [one]),
-    ...missed('l2', 't1', one, cast),
+    ...missed('l2', 't1', one, roles),
     expecting(
       removal('a lagging replica goes, and the complete ones stay', 'SC-17', lags),
       replicate('t1', 2),
@@ -62,7 +62,7 @@ export function laggingSurplus(cast: Cast): Script {
 }
 
 /** A table is told to keep fewer replicas, and is loaded all the while. A replica is about to go for one round of the scheduler only. */
-export function surplusReplicas({ all, profile }: Cast): Script {
+export function surplusReplicas({ all, profile }: Roles): Script {
   const loads = (first: number) =>
     times(4, (nth) => [load(`l${first + nth}`, 't1'), wait(profile.schedulerIntervalMs)]);
   return [

@@ -1,5 +1,5 @@
 import type { Observation } from '../../../../../adapters/adapter.ts';
-import { type Cast, table } from '../script.ts';
+import { type Roles, table } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 
 const views = about('counts of the views');
@@ -33,7 +33,7 @@ export function viewsWhile(damage: string, status: string, shows: (seen: Observa
 }
 
 /** Each statement about a table, and statements at their edges: a page past the last row, a table that does not exist, an unknown value. */
-export function statements({ all }: Cast): Script {
+export function statements({ all }: Roles): Script {
   const first = { table: 't1', partition: 'p1', bucket: 0 };
   return [
     { do: 'createTable', table: 't1', replicationNum: 2, partitions: ['p1', 'p2'], buckets: all.length },

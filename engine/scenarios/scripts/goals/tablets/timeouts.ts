@@ -11,7 +11,7 @@ import {
   switched,
   wait,
 } from '../../../../../model/commands/script.ts';
-import { type Cast, deathMs, ifAble, neglectMs, STATISTICS_MS, startMs, table, untilRest } from '../script.ts';
+import { deathMs, ifSupported, neglectMs, type Roles, STATISTICS_MS, startMs, table, untilRest } from '../script.ts';
 import { about, expecting, type Script } from '../situation.ts';
 import { viewsWhile } from './statements.ts';
 
@@ -25,7 +25,7 @@ function hasGivenUp(_: Observation, { ended }: Observation): boolean {
 }
 
 /** Clones hang until their time is over. Then their slots must be free again, and their tablets still get their replicas. */
-export function hangingClones({ all, profile }: Cast): Script {
+export function hangingClones({ all, profile }: Roles): Script {
   return [
     noBalance,
     setting('tablet_sched_min_clone_task_timeout_sec', TIMEOUT_SECONDS),
@@ -52,13 +52,13 @@ function hasDead({ backends }: Observation): boolean {
 }
 
 /** A backend stays down for longer than is tolerated. With two replicas, the repair is urgent and has the shortest delay. */
-export function deadBackend(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function deadBackend(roles: Roles): Script {
+  const { one, all, profile } = roles;
   const toleranceMs = profile.backendDownToleranceMs;
   const tolerated =
     toleranceMs === 0 ? [] : [timeouts('a backend is silent, but not for longer than is tolerated', 'CK-15')];
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     table('t1', 2, all.length),
     table('t2', all.length, 1, 'MAJORITY'),
     table('t3', all.length, 1, 'ALL'),
@@ -76,14 +76,14 @@ export function deadBackend(cast: Cast): Script {
       wait(toleranceMs - deathMs(profile) - startMs(profile)),
       ...untilRest(neglectMs(profile), profile),
     ),
-    ...leavingDead(cast),
+    ...leavingDead(roles),
     expecting(timeouts('the backend comes back', 'CK-13'), { do: 'restartBackend', backend: one }),
     wait(deathMs(profile)),
   ];
 }
 
 /** The dead backend is decommissioned for a moment, while a table needs all the others. */
-function leavingDead({ one: backend, all, capabilities }: Cast): Script {
+function leavingDead({ one: backend, all, capabilities }: Roles): Script {
   const needs = ['setConfig', 'decommissionBackend', 'cancelDecommission'] as const;
   if (!needs.every((kind) => capabilities.has(kind))) return [];
   return [
@@ -95,10 +95,10 @@ function leavingDead({ one: backend, all, capabilities }: Cast): Script {
 }
 
 /** A table is made while a backend is dead, which is then the emptiest. When the statistics know of that, the table needs more replicas. */
-export function deadDestination(cast: Cast): Script {
-  const { one, all, profile } = cast;
+export function deadDestination(roles: Roles): Script {
+  const { one, all, profile } = roles;
   return [
-    ...ifAble(cast, noBalance),
+    ...ifSupported(roles, noBalance),
     crash(one),
     wait(deathMs(profile)),
     table('t1', 1, 4 * all.length),
