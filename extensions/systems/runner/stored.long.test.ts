@@ -53,7 +53,7 @@ test('lost writes in an older run of selected scenarios, which has not checked D
   async function verdictOn(open: OpenSystem) {
     const { out } = await reported(open, { scenarios: ['too many nodes crash'], runs: 0, shrinkExecutions: 0 });
     const [header = '', ...events] = textIn(out, 'histories/1.jsonl').split('\n');
-    const older = events.map((line) => line.replace(/,"obstacle":"[^"]*"/, ''));
+    const older = events.map((line) => line.replace(/,"(obstacle|violated)":"[^"]*"/g, ''));
     return checkHistory(fileOf([header.replace('"DU-1",', ''), ...older].join('\n')));
   }
   expect((await verdictOn(lossy)).interrupted?.message).toContain('shows lost writes');
