@@ -18,14 +18,15 @@ const OPTIONS = 'noinit_itable,noauto_da_alloc,commit=3600';
 
 // The scripts get the name of a disk. The kit's files lie in the data folder only while their fault lasts.
 // A loop device of `mount` ends with its last user, so `sleep` keeps it over a power loss, and nothing keeps it longer.
+// The image has a name that no other copy uses: newer releases of `mount` would take the other's device for its own.
 const CREATE = `mkdir -p /disks/$1
-  truncate -s $2G /images/$1
-  mkfs.ext4 -q -m0 -b4096 -N262144 -Jsize=64 -O^resize_inode -Elazy_journal_init=1 /images/$1
+  truncate -s $2G /images/$3
+  mkfs.ext4 -q -m0 -b4096 -N262144 -Jsize=64 -O^resize_inode -Elazy_journal_init=1 /images/$3
   [ -e /dev/loop-control ] || mknod /dev/loop-control c 10 237
   for attempt in 1 2 3 4 5; do
     free=$(losetup --find | cut -d ' ' -f 1)
     [ -e "$free" ] || mknod "$free" b $(tr : ' ' </sys/block/\${free#/dev/}/dev)
-    problem=$(mount -t ext4 -o loop,${OPTIONS} /images/$1 /disks/$1 2>&1) && break
+    problem=$(mount -t ext4 -o loop,${OPTIONS} /images/$3 /disks/$1 2>&1) && break
     [ $attempt != 5 ] || { echo "$problem"; exit 1; }
   done
   device=$(findmnt --noheadings --output SOURCE /disks/$1)
@@ -134,7 +135,12 @@ export class Disks {
     created.#createdAt = await created.shell.run('date +%s');
     for (const disk of disks) {
       if (onLoopDevices) {
-        const device = await created.shell.run(CREATE, disk.volume, `${gigabytes}`);
+        const device = await created.shell.run(
+          CREATE,
+          disk.volume,
+          `${gigabytes}`,
+          nameInEngine(lease.name, disk.volume),
+        );
         created.#devices.set(disk.volume, device);
         await createVolume(disk, { type: 'ext4', device, o: OPTIONS });
       }
