@@ -10,6 +10,7 @@ import { planFor } from '../runner/plan.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { type AsynchronousDesign, asynchronousStore, budgetedStores } from '../testing/generated/asynchronous.ts';
 import { memoryCluster, pause } from '../testing/memoryCluster.ts';
+import { withKeys } from '../testing/memoryKeys.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import type { Store } from './driver/store.ts';
@@ -111,6 +112,25 @@ describe('a row', () => {
     };
     expect(await lostIn("the leader's disk is full")).toContain('the leader ran out of disk space: none');
     expect(await lostIn('disks are full')).toEqual([expect.stringMatching(/space, and then got killed: at least/)]);
+  });
+
+  test('counts it as a stall when a full disk takes only updates, and does not wait for more', async () => {
+    const fullMs: number[] = [];
+    const open = () => {
+      const store = withKeys(asynchronousStore(pair));
+      let filledMs: number | undefined;
+      const fillDisk = async (_: string, on: boolean): Promise<string> => {
+        if (!on && filledMs !== undefined) fullMs.push(performance.now() - filledMs);
+        filledMs = on ? performance.now() : undefined;
+        return 'it took effect';
+      };
+      const write = (id: string) =>
+        filledMs === undefined ? store.write(id) : pause(100).then(() => 'failed' as const);
+      return { ...store, fillDisk, write };
+    };
+    const result = await check(open, { scenarios: ["the leader's disk is full"], runs: 0 });
+    expect(row(result, 'the leader ran out of disk space')?.[1]).toMatch(/after the fault ended$/);
+    expect(Math.max(...fullMs)).toBeLessThan(2000);
   });
 
   test('keeps the loss that it has seen when the run ends first', async () => {

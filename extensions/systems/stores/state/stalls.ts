@@ -62,6 +62,8 @@ export class Stalls implements View {
   #sentMs: number[] = [];
   #partial: PartialStall | undefined;
   #isAfterFault = false;
+  /** Whether the latest write of a new id was refused. */
+  #refusesIds = false;
   /** How long a healthy write takes. It follows quick answers at once, and slow ones only gradually. */
   #latencyMs = Number.POSITIVE_INFINITY;
   #now: Moment = { line: 0, atMs: 0 };
@@ -77,10 +79,11 @@ export class Stalls implements View {
     this.#isOneShard = typeof driver.quorum === 'number' && !methods.includes('placement');
   }
 
-  readonly follow: Follower = (event, line) => {
+  readonly follow: Follower = (event, line, call) => {
     const { sent, written } = this.#data;
     this.#now = { line, atMs: event.atMs };
     this.ended = undefined;
+    if (written && call?.method === 'write') this.#refusesIds = written.answer === 'failed';
     if (sent) this.#send(sent);
     else if (written) this.#answer(written);
     else if (event.type === 'observed' && event.what === 'load') this.#restart(event.value === true ? line : undefined);
@@ -105,6 +108,11 @@ export class Stalls implements View {
 
   get #mayHaveShards(): boolean {
     return !this.#isOneShard && this.#outages.members.length > 1;
+  }
+
+  /** On a full disk, a database may change rows in place for a long time while it refuses new ones. That is a stall too. */
+  get #takesOnlyUpdates(): boolean {
+    return this.#refusesIds && this.#partial === undefined && this.#outages.nodes('unreliable').length > 0;
   }
 
   #lastSentBefore(atMs: number): number | undefined {
@@ -133,6 +141,7 @@ export class Stalls implements View {
       if (this.#mayHaveShards && !hasHung) this.#trouble(write, write.sentMs);
       return;
     }
+    if (this.#takesOnlyUpdates) return;
     if (this.#partial === undefined) this.#serve(write);
     else if (hasHung) this.#trouble(write, atMs - this.#marginMs);
     else this.#extendRow(this.#partial, write);
