@@ -27,7 +27,7 @@ const phaseWords = {
   replay: 'replaying on a fresh system',
 };
 /** A quicker run shows its table only at its end. */
-const SLOW_SECONDS = 20;
+const SLOW_SECONDS = 10;
 const verdictColors = { conforms: 'green', violates: 'red', unknown: 'yellow' } as const;
 
 /** Shows progress, names each violation at once, and saves the report when a finding changes, so that a kill loses none. */
@@ -45,21 +45,29 @@ export function followSearch(
   let saved: readonly unknown[] | undefined;
   let scenario: string | undefined;
   let violations = 0;
+  /** The result whose table is full, until that has been shown. */
+  let unshown: CaseResult | undefined;
+  /** The rest of a slow run takes many minutes more. */
+  function showTableIfSlow(): void {
+    if (unshown === undefined || progress.seconds < SLOW_SECONDS) return;
+    for (const table of incidentTables(recorded(unshown), 'folded')) {
+      progress.say(
+        `the table is full, see ${join(out, 'report.html')}; the run goes on, and Ctrl-C ends it with a report`,
+      );
+      progress.showAbove((columns) => fittedTable(...table, columns));
+    }
+    unshown = undefined;
+  }
   return {
     begin: ({ number, total, name }: CasePlace): void => {
       scenario = `${number}${total < UNLIMITED_RUNS ? `/${total}` : ''}: ${name}`;
       progress.show(`${scenario}, ${counted(violations, 'finding')}`);
+      showTableIfSlow();
     },
-    /** The rest of a slow run takes many minutes more. */
     measured: (soFar: CaseResult): void => {
       save.call(soFar);
-      if (progress.seconds < SLOW_SECONDS) return;
-      for (const table of incidentTables(recorded(soFar), 'folded')) {
-        progress.say(
-          `the table is full, see ${join(out, 'report.html')}; the run goes on, and Ctrl-C ends it with a report`,
-        );
-        progress.showAbove((columns) => fittedTable(...table, columns));
-      }
+      unshown = soFar;
+      showTableIfSlow();
     },
     update: (soFar: CaseResult, phase: RunOptions['purpose']): void => {
       const state = soFar.findings.flatMap(({ status, scenario }) => [status, scenario]);
