@@ -38,7 +38,7 @@ const causes = {
   ],
   error: [
     'since the job goes on after an error',
-    'begin the script with `set -euo pipefail`; if a tool hides the error, check what it has written',
+    'begin the script with `set -euo pipefail`, and `exit 1` where it catches the error itself; if a tool hides the error, check what it has written',
   ],
   early: ['since the job gives up a backup before the next is finished', 'delete or overwrite old backups last'],
   partial: [
