@@ -131,10 +131,7 @@ async function said({ text }: Running, wanted: RegExp): Promise<string> {
   return text.out;
 }
 
+/** Waits long, since a machine that others use as well may be ten times as slow. */
 async function until(holds: () => boolean): Promise<void> {
-  const endMs = Date.now() + 30_000;
-  while (!holds()) {
-    if (Date.now() > endMs) throw new Error('it did not happen within 30 s');
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+  await expect.poll(holds, { timeout: 300_000, interval: 20 }).toBe(true);
 }

@@ -4,6 +4,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
+import { sampled } from '../adapters/testing/effort.ts';
 import fixture from '../fixtures/schemas/fixture.schema.json' with { type: 'json' };
 import scenario from '../fixtures/schemas/scenario.schema.json' with { type: 'json' };
 import { profiles } from '../model/profile.ts';
@@ -51,7 +52,8 @@ test('init writes nothing where one of its files is there, or the subject is unk
 });
 
 describe('a system with one subject', { tags: 'long' }, () => {
-  test.each(subjectNames)('%s passes, and doctor has no objection', async (subject) => {
+  // The stage `subjects` of CI takes each of them through a user's test.
+  test.each(sampled(subjectNames, 2))('%s passes, and doctor has no objection', async (subject) => {
     const target = `module:${fileOf(subject)}`;
     const { code, out } = await certify(target, ['--suite', subject, ...brief]);
     expect(out).toMatch(new RegExp(`^${subject} +pass `, 'm'));

@@ -185,7 +185,9 @@ describe('richer data', { tags: 'long' }, () => {
       { effect: 'acknowledges ahead of its replicas', role: 'a majority', afterMs: 15_000 },
     ],
   ])('"%s" shows a flaw that needs a timeout or a full buffer', async ([scenario, flaw]) => {
-    expect(await found({ ...crash, ...flaw }, [scenario])).not.toEqual([]);
+    // Plain ids are enough, and reading keys and rows as well would take three times as long.
+    const open = () => openStore({ design, flaw: { ...crash, ...flaw } });
+    expect((await check(open, { scenarios: [scenario], bail: true, shrinkExecutions: 0 })).verdict).toBe('violates');
   });
 
   test.for<[string, Partial<Design>, Partial<Flaw> & Pick<Flaw, 'effect'>]>([

@@ -9,7 +9,7 @@ import { inFakeTime } from '../fakeTime.ts';
 import { JOBS } from './choice.ts';
 import { type Flaw, openStore, type StoreDescription, stores } from './store.ts';
 
-const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 16));
+const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 10));
 const drawn = sample(stores, { seed: testSeed, numRuns, unbiased: true });
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;

@@ -34,10 +34,16 @@ function unexpiredIn(changes: Iterable<NumberedWrite>): readonly string[] {
 }
 
 function rowsIn(changes: Iterable<NumberedWrite>): Record<string, readonly string[]> {
-  const rows: Record<string, readonly string[]> = {};
-  for (const { sort, key, value = '' } of changes)
-    if (sort === 'transaction') for (const row of value.split(' ')) rows[row] = [...(rows[row] ?? []), key];
-  return rows;
+  const rows = new Map<string, string[]>();
+  for (const { sort, key, value = '' } of changes) {
+    if (sort !== 'transaction') continue;
+    for (const row of value.split(' ')) {
+      const ids = rows.get(row) ?? [];
+      ids.push(key);
+      rows.set(row, ids);
+    }
+  }
+  return Object.fromEntries(rows);
 }
 
 /** The methods that begin and end faults. A design that repairs at once does so shortly after each of them. */
