@@ -170,13 +170,16 @@ export function fixedChanges(source: string, chain = 1): NightlyChanges {
   return source === 'folder' ? fixedFiles(Math.max(2, chain)) : fixedRows;
 }
 
-/** A tool that knows only tables may fail on these at every run, and that would hide what it does to the values. */
-const besideTables: readonly DatabaseObject[] = ['sequence', 'view', 'trigger', 'routine', 'schema'];
+/** The objects that are only rows in a plain table. */
+const valueObjects: readonly DatabaseObject[] = ['dates', 'decimals', 'json'];
 
-/** The first night of a database, without all that is no table. */
-export const onlyTables: NightlyChanges = fixedRows
+/**
+ * The first night of a database, with nothing but values. A dump or its restore may fail as a whole on a view, a
+ * foreign key or a generated column, and that would hide what it does to the values.
+ */
+export const onlyValues: NightlyChanges = fixedRows
   .slice(0, 1)
-  .map((changes) => changes.filter((change) => change.is !== 'object' || !besideTables.includes(change.object)));
+  .map((changes) => changes.filter((change) => change.is !== 'object' || valueObjects.includes(change.object)));
 
 /** What else than its sort can be wrong with data. Each has a scenario and a finding of its own, so that none hides another. */
 export const dataTraits = ['large', 'old', 'databases'] as const;
@@ -336,9 +339,7 @@ export function describeChange(change: SourceChange): string {
     case 'binary':
       return `insert ${change.hex.length / 2} bytes`;
     case 'object':
-      return ['dates', 'decimals', 'json'].includes(change.object)
-        ? `insert ${change.object}`
-        : `create one ${change.object}`;
+      return valueObjects.includes(change.object) ? `insert ${change.object}` : `create one ${change.object}`;
     default:
       return { null: 'insert NULL', deleteRow: 'delete a row', sample: 'add the sample' }[change.is];
   }

@@ -6,7 +6,7 @@
 import type { Violation } from '../history/checker.ts';
 import type { FixedGoal, Step } from '../scenarios/check.ts';
 import { fixedScenario } from '../scenarios/fixedScenario.ts';
-import { changesWith, type DataTrait, dataTraits, fixedChanges, onlyTables, withoutSorts } from './data.ts';
+import { changesWith, type DataTrait, dataTraits, fixedChanges, onlyValues, withoutSorts } from './data.ts';
 import type { Backups, RequestFault, SourceFault } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
 import { type BackupStep, faultNameOf, isOffered, storeRequests } from './steps.ts';
@@ -136,7 +136,7 @@ function completeness(driver: Backups): readonly Goal[] {
     goal('data-varied', 'the data is as people have it', { do: 'changeData', nights: fixedChanges(source, chain) }),
     ...(source === 'folder' || source === 'file'
       ? []
-      : [goal('data-tables', 'the database has only tables', { do: 'changeData', nights: onlyTables })]),
+      : [goal('data-values', 'plain tables hold awkward values', { do: 'changeData', nights: onlyValues })]),
     ...ofTraits,
     ...(hasSample
       ? [goal('data-sample', 'the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })]

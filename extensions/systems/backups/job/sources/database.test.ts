@@ -194,9 +194,9 @@ describe.runIf(hasFence && isInstalled('sqlite3'))('a live SQLite database', { t
       /the table other_text lacks 1 of 4 rows, such as "it's .* and;\\n-- on/,
     ],
     [
-      'only tables',
+      'awkward values',
       keysWith(
-        'sqlite3 $SOURCE .dump >.sql; if grep -q VIEW .sql; then exit 1; fi; grep -v quoted .sql | sqlite3 .new',
+        'sqlite3 $SOURCE .dump >.sql; if grep -qE "VIEW|FOREIGN|GENERATED" .sql; then exit 1; fi; grep -v quoted .sql | sqlite3 .new',
       ),
       /the table other_text lacks 1 of 4 rows/,
     ],
