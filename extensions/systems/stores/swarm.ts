@@ -12,7 +12,7 @@ import type { Sharded } from './driver/sharded.ts';
 import type { Store } from './driver/store.ts';
 import type { Action, Fault, FaultStep } from './faults/fault.ts';
 import { faultsFor } from './faults/index.ts';
-import { actionOf, besideLoneFaults, mixedActions, randomStep } from './faults/steps.ts';
+import { actionOf, besideLoneFaults, mixedActions, randomStep, withLastSteps } from './faults/steps.ts';
 import { placesOf } from './goals/goals.ts';
 import { heal, rolesOf } from './goals/shorthands.ts';
 import type { NodeRef, StoreStep } from './goals/step.ts';
@@ -143,5 +143,6 @@ export function swarm(driver: Store, length: number): fc.Arbitrary<DrawnScenario
   const sharded = asSharded(driver);
   const faults = offeredBy(driver, faultsFor(sharded !== undefined));
   const mixed = sharded ? byPlacement(sharded, faults, length) : byRoles(driver, faults, length);
-  return besideProcedures(besideLoneFaults(mixed, faults, driver), driver);
+  const ended = withLastSteps(mixed, faults, driver, length);
+  return besideProcedures(besideLoneFaults(ended, faults, driver), driver);
 }

@@ -131,8 +131,7 @@ class CrashSearch {
 
   /** Why a default run leaves out the rest of a search, if the pace since `beganMs` says so. */
   #reasonToLeave(beganMs: number, done: number, all: number, forms: number): string | undefined {
-    const { sample, form } = this.options;
-    if (isThorough(this.stage.servers.driver) || sample !== undefined || form !== undefined) return undefined;
+    if (isThorough(this.stage.servers.driver) || this.options.form !== undefined) return undefined;
     const neededMs = ((performance.now() - beganMs) * all) / done;
     if (neededMs <= durations.crashPoints.longestSearchMs) return undefined;
     const needed = `its ${amount(forms, 'form')} would take about ${amount(Math.round(neededMs / 60_000), 'minute')}`;

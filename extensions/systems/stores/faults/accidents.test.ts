@@ -135,12 +135,18 @@ describe('a leader that comes back empty at once', () => {
   });
 });
 
-test.each<[string, () => Store]>([
-  ['second-process', () => library('nothing')],
-  ['empty-disk', () => memoryCluster()],
-])('random scenarios have the fault %s', async (name, open) => {
+/** Drawing a scenario calls no method. */
+const withCrashPoints = (): Store => ({ ...memoryCluster(), crashPoints: () => Promise.reject(new Error('unused')) });
+
+test.each<[object, () => Store]>([
+  [{ do: 'second-process' }, () => library('nothing')],
+  [{ do: 'empty-disk' }, () => memoryCluster()],
+  [{ do: 'empty-fixed-leader' }, () => memoryCluster('fixed leader')],
+  [{ do: 'crash-points', during: 'catch-up' }, withCrashPoints],
+  [{ do: 'crash-points', during: 'snapshot' }, withCrashPoints],
+])('the random scenarios of a default run have the step %j', async (step, open) => {
   const store = open();
   const drawn = sample(swarm(store, 10), { seed: 1, numRuns: 50 });
   await store.close();
-  expect(drawn.flatMap(({ steps }) => steps.map((step) => step.do))).toContain(name);
+  expect(drawn.flatMap(({ steps }) => steps)).toContainEqual(expect.objectContaining(step));
 });

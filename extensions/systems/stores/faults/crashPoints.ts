@@ -34,6 +34,8 @@ const brief: readonly (readonly Search[])[] = [
   ['snapshot'],
   ['replacement'],
 ];
+/** How a replica gets its data depends on what earlier faults have left in its files. */
+const ofReplicas: readonly Search[] = ['catch-up', 'snapshot', 'replacement'];
 /** A crash in the first start loses no data, and so comes last. */
 const thorough: readonly Search[] = [
   'writes',
@@ -131,12 +133,12 @@ function obstacle(driver: Store): string | undefined {
   return `each restart of such a cluster takes long; add ${name} to --nemesis`;
 }
 
-/** Only a search that was asked for at length takes part in the random scenarios. */
-function aloneAtRandom(driver: Store): fc.Arbitrary<CrashPointsStep> | undefined {
-  if (!isThorough(driver)) return undefined;
-  const during = fc.constantFrom(...thorough.filter((search) => appliesTo(search, driver)));
+/** A sample of one of these searches; undefined if the store has none of them. */
+function sampleOf(some: readonly Search[], driver: Store): fc.Arbitrary<CrashPointsStep> | undefined {
+  const possible = some.filter((search) => appliesTo(search, driver));
+  if (possible.length === 0) return undefined;
   return fc
-    .noShrink(fc.record({ during, pick: fc.nat(LARGEST_PICK) }))
+    .noShrink(fc.record({ during: fc.constantFrom(...possible), pick: fc.nat(LARGEST_PICK) }))
     .map((drawn) => stepOf({ ...drawn, sample: RANDOM_SAMPLE, optional: true }));
 }
 
@@ -153,6 +155,8 @@ export const crashPoints: Fault = {
   },
   actions: [action],
   obstacle,
-  aloneAtRandom,
+  // Only a search that was asked for at length gets random scenarios of its own.
+  aloneAtRandom: (driver) => (isThorough(driver) ? sampleOf(thorough, driver) : undefined),
+  lastAtRandom: (driver) => sampleOf(ofReplicas, driver),
   goals,
 };

@@ -3,6 +3,7 @@
  * replaced pod does. All other nodes hold every write at that moment, so any loss means that the empty state has spread.
  */
 
+import * as fc from 'fast-check';
 import { durations } from '../../../host/durations.ts';
 import { adviceFor } from '../../scenarios/advice.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
@@ -63,6 +64,11 @@ function obstacle(driver: Store): string | undefined {
   return isUnseen ? adviceFor(['readNode'], driver) : cannotRefill(driver);
 }
 
+/** A follower may refuse an empty leader only by what it remembers, which an earlier fault can have taken. */
+function lastAtRandom(driver: Store): fc.Arbitrary<FaultStep> | undefined {
+  return replicationOf(driver).fixedLeader === undefined ? undefined : fc.constant(stepsOf(FIXED_LEADER)('leader'));
+}
+
 function goals(driver: Store): readonly StoreGoal[] {
   const isFixed = replicationOf(driver).fixedLeader !== undefined;
   const step = stepsOf(isFixed ? FIXED_LEADER : name)('leader');
@@ -103,6 +109,7 @@ export const emptyDisk: Fault = {
       apply: emptyFixedLeader,
     },
   ],
+  lastAtRandom,
   obstacle,
   goals,
 };

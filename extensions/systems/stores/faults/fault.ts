@@ -80,6 +80,8 @@ export interface Fault extends NamedFault, EndedFault {
   readonly actions: readonly Action[];
   /** For a fault that is not mixed with others: the one step of its random scenarios, or undefined if it has none. */
   aloneAtRandom?(driver: Store): fc.Arbitrary<FaultStep> | undefined;
+  /** A step that may end a random scenario, since it stops the load or gives the cluster up. Undefined if there is none. */
+  lastAtRandom?(driver: Store): fc.Arbitrary<FaultStep> | undefined;
   obstacle?(driver: Store): string | undefined;
   /**
    * Its fixed scenarios. The first should be quick and do for any store: it runs before the other faults' second, and

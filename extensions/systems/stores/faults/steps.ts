@@ -78,6 +78,21 @@ export function mixedActions(offered: readonly Fault[]): readonly Action[] {
   return offered.flatMap(({ actions, aloneAtRandom }) => (aloneAtRandom ? [] : actions));
 }
 
+/** Lets one random scenario in four end with a step that nothing can follow, if any fault has one. */
+export function withLastSteps<S extends Step>(
+  mixed: fc.Arbitrary<DrawnScenario<S>>,
+  offered: readonly Fault[],
+  driver: Store,
+  length: number,
+): fc.Arbitrary<DrawnScenario<S | FaultStep>> {
+  const lastSteps = offered.flatMap((fault) => fault.lastAtRandom?.(driver) ?? []);
+  if (lastSteps.length === 0) return mixed;
+  const ended = fc
+    .tuple(mixed, fc.oneof(...lastSteps))
+    .map(([drawn, last]) => ({ ...drawn, steps: [...drawn.steps.slice(0, length - 1), last] }));
+  return fc.oneof({ weight: 3, arbitrary: mixed }, { weight: 1, arbitrary: ended });
+}
+
 /** Gives two thirds of the random scenarios to the faults that run alone, if there are any. */
 export function besideLoneFaults<S extends Step>(
   mixed: fc.Arbitrary<DrawnScenario<S>>,
