@@ -87,6 +87,19 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     expect((await playInFakeTime(store)).violations).toMatchObject([{ property: 'DU-1' }]);
   });
 
+  test.each([
+    ['is sound', 'mv .all base; : >log', []],
+    ['refuses to compact nothing', '[ -s .all ] && mv .all base && : >log', []],
+    ['keeps its old base if the new one is empty', '[ ! -s .all ] || mv .all base; : >log', [{ property: 'DU-1' }]],
+  ])('is emptied between two compactions: it %s', async (_, replace, expected) => {
+    const list = `touch base log; awk '{ all[$1] = $2 } END { for (id in all) if (all[id]) print id, all[id] }' base log`;
+    const store = { write: eachLine('echo $id $value >>log'), read: list, valueBytes: 20, overwrites: true };
+    const compact = `cd "$DATA"; ${list} >.all; ${replace}`;
+    const { violations, situations } = await playInFakeTime({ ...store, compact }, write, { do: 'deleteAll' });
+    expect(violations).toMatchObject(expected);
+    expect([...situations.keys()]).toContain('a read found the store empty after all its data was deleted');
+  });
+
   test('is caught by a kill if it saves only when its input ends', async () => {
     const hoarding = 'while read -r id; do all="$all $id"; echo $id; done; for id in $all; do echo $id >$id; done';
     const { violations } = await playInFakeTime({ ...sound, write: hoarding }, write, kill);

@@ -33,6 +33,7 @@ const ADVICE = {
   compact: 'add a command compact to the file',
   putKey: TO_OVERWRITE,
   deleteKey: TO_OVERWRITE,
+  deleteId: TO_OVERWRITE,
   readKeys: TO_OVERWRITE,
   partition: ONLY_ONE_NODE,
   replace: ONLY_ONE_NODE,
@@ -245,12 +246,14 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       settleMs: node.settleMs,
       runScript: (script, name) => setups.alone(() => node.runScript(script, name)),
     };
+    const operations = operationsOf(file, node);
     return {
       nodes: [NODE],
       settleMs: node.settleMs,
       jobs: 2,
       readsEndWriter: !runsForEachId(file),
-      ...operationsOf(file, node),
+      ...operations,
+      ...(operations.deleteKey && { deleteId: operations.deleteKey }),
       ...(compact !== undefined && { compact: () => node.run(compact) }),
       ...(budget !== undefined && { budget }),
       ...(strictPosix !== undefined && { strictPosix }),

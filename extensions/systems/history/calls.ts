@@ -8,7 +8,7 @@ import { amount } from '../../../reports/cases/figures.ts';
 import { clip } from '../../../reports/text.ts';
 import type { Call, HistoryEvent, Reply } from './events.ts';
 
-const writeMethods = new Set(['write', 'putKey', 'deleteKey', 'writeExpiring', 'transact']);
+const writeMethods = new Set(['write', 'putKey', 'deleteKey', 'deleteId', 'writeExpiring', 'transact']);
 const readMethods = new Set([
   'read',
   'readNode',
@@ -154,5 +154,5 @@ function argumentsOf({ node, args = [] }: Call): string {
 /** As a violation names a lost write. */
 function writeName(method: string, args: string): string {
   if (method === 'putKey') return args.replace(', ', '=');
-  return method === 'deleteKey' ? `the deletion of ${args}` : args.replace(/, .*/, '');
+  return method.startsWith('delete') ? `the deletion of ${args}` : args.replace(/, .*/, '');
 }

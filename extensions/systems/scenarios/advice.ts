@@ -39,6 +39,7 @@ const activities: Readonly<Record<string, string>> = {
   write: 'writing',
   putKey: 'writing a key',
   deleteKey: 'deleting a key',
+  deleteId: 'deleting an id',
   read: 'reading',
   readKeys: 'reading the keys',
   readValue: 'reading a value',

@@ -56,6 +56,7 @@ export const storeMembers: MemberTypes<Store> = {
   crashPoints: 'function?',
   addProof: 'function?',
   runSecondProcess: 'function?',
+  deleteId: 'function?',
   crashPointsMs: 'count?',
   strictPosix: 'boolean?',
   procedures: 'object?',

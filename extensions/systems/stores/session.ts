@@ -8,6 +8,7 @@ import type { Violation } from '../history/checker.ts';
 import type { Run } from '../history/run.ts';
 import type { Session } from '../scenarios/kind.ts';
 import { Cluster } from './cluster/cluster.ts';
+import { deleteAll } from './cluster/emptying.ts';
 import { Liveness } from './cluster/liveness.ts';
 import { Measuring } from './cluster/measuring.ts';
 import { PlacementCluster } from './cluster/placementCluster.ts';
@@ -111,6 +112,8 @@ export class StoreSession implements Session<StoreStep> {
         return cluster.liveness.countSurvivors(cluster.nodes.running());
       case 'compact':
         return this.#compact();
+      case 'deleteAll':
+        return deleteAll(cluster);
       case 'addNode':
         return cluster.addNode();
       case 'removeNode':

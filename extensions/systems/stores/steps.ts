@@ -82,6 +82,7 @@ const ownCases: Cases<OwnStep, 'do'> = {
   countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],
   countSurvivors: ['Counts the acknowledged writes that would be gone if the stopped leader never came back.', {}],
   compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
+  deleteAll: ['Deletes all data of a library between two compactions, and writes again. No further step is taken.', {}],
 };
 
 const place = between(1, 1000);
@@ -123,6 +124,7 @@ const words = {
   countCopies: 'count the copies of the acknowledged writes',
   countSurvivors: 'count what is left without the stopped node',
   compact: 'discard the old log',
+  deleteAll: 'delete everything, and write again',
   stayIdle: 'start no writers',
   start: 'end the faults, and start what is stopped',
   throttle: 'slow copies down',
@@ -169,6 +171,7 @@ const needs: Readonly<Record<string, readonly (keyof (Replicated & Sharded))[]>>
   countCopies: ['quorum'],
   countSurvivors: ['quorum'],
   compact: ['quorum', 'compact'],
+  deleteAll: ['deleteId'],
   crash: ['placement'],
   lose: ['placement', 'replace'],
   stayIdle: ['placement'],

@@ -99,6 +99,8 @@ class Coverage {
   #read(copy: Readout, added: readonly Write[]): void {
     const [{ driver, context }, outages] = [this, this.#outages];
     if (copy.dataset !== this.#data.ids) return;
+    const { newest } = this.#data;
+    if (newest && newest.item === undefined && copy.held.size === 0) context.saw(situations.emptied, newest.due);
     const alone = copy.node !== undefined && added.find(({ called }) => !canReachQuorum(driver, outages, called));
     if (alone) context.saw(situations.writtenAlone, alone.called);
     for (const [node, line] of copy.node === undefined ? this.#now.stale : []) {

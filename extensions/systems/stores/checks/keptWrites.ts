@@ -139,6 +139,14 @@ function withoutQuorum(driver: Store): readonly StoreGoal[] {
   return goals.map((goal) => ({ ...goal, isOptional: true }));
 }
 
+/** An empty file, index or list of segments is a special case in many libraries, and no other scenario makes one. */
+const emptied: StoreGoal = {
+  properties,
+  situation: situations.emptied,
+  isOptional: true,
+  scenarios: scenario('delete-all', 'all data is deleted', writers, { do: 'deleteAll' }),
+};
+
 /** Reads return what was acknowledged. */
 export const keptWrites: StoreCheck = {
   properties: [
@@ -153,6 +161,7 @@ export const keptWrites: StoreCheck = {
   goals(driver) {
     if (asSharded(driver)) return [{ properties, situation: ofPlacement.readAfterCrash, scenarios: [busyOutage] }];
     const replicated = asReplicated(driver);
+    if (driver.deleteId) return [emptied];
     if (replicated === undefined) return driver.nodes.length > 1 ? withoutQuorum(driver) : [];
     if (toleratedOutages(driver) === 0) return [];
     const hasFailover = replicated.fixedLeader === undefined && replicated.dynamicQuorum !== true;

@@ -115,6 +115,8 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   /** Sets a key, apart from the ids. No two calls for one key overlap. */
   putKey?(key: string, value: string): Promise<Answer>;
   deleteKey?(key: string): Promise<Answer>;
+  /** Only the kit supplies it, for a store file whose `write` can delete. */
+  deleteId?(id: string): Promise<Answer>;
   /** All keys with their values: as the application reads them, or with a node as its own copy has them. */
   readKeys?(node?: string): Promise<Readonly<Record<string, string>>>;
   /** Adds a key that the store removes by itself, but not before `ttlMs` have passed. That is a multiple of 1,000. */

@@ -13,6 +13,7 @@ export const situations = {
   writtenInOutage: 'a write was acknowledged while a node was down or cut off',
   readInOutage: 'a read was answered while a node was down or cut off',
   deletedInOutage: 'a node missed the deletion of one key that it had, and the overwriting of another',
+  emptied: 'a read found the store empty after all its data was deleted',
   failedOver: 'a write was acknowledged while the former leader was down or cut off',
   writtenAlone: 'a node held a write that no quorum could have',
   staleNode: 'the application read while a running node lacked an acknowledged write',

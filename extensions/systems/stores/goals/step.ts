@@ -27,7 +27,7 @@ export interface FaultStep {
 export type OwnStep =
   | { readonly do: 'write' | 'read'; readonly patient?: boolean }
   | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' | 'compact' }
-  | { readonly do: 'awaitAnswer' | 'findWorstLoss' }
+  | { readonly do: 'awaitAnswer' | 'findWorstLoss' | 'deleteAll' }
   | { readonly do: 'outlast'; readonly writes?: number }
   | { readonly do: 'startTransactions'; readonly contend?: boolean }
   | { readonly do: 'awaitCopy'; readonly node: NodeRef; readonly ms: number }

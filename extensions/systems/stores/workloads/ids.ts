@@ -9,7 +9,7 @@ import type { Workload } from './workload.ts';
 
 const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
 
-/** A set of ids that only grows. Every store has it. */
+/** A set of ids that only grows, unless a library is emptied at its end. Every store has it. */
 export const ids: Workload = {
   title: 'writes of new ids',
   needs: [],
@@ -28,6 +28,9 @@ export const ids: Workload = {
     if (Array.isArray(answer) && answer.every((id) => typeof id === 'string')) return answer;
     throw wrongAnswer(readMethod(node), answer, 'an array of strings');
   },
-  changeOf: ({ method, args: [id] = [] }) => (method === 'write' ? { key: String(id), item: String(id) } : undefined),
+  changeOf({ method, args: [id] = [] }) {
+    if (method === 'write') return { key: String(id), item: String(id) };
+    return method === 'deleteId' ? { key: String(id), item: undefined } : undefined;
+  },
   keyOf: (id) => id,
 };
