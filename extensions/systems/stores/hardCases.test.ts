@@ -5,7 +5,7 @@ import type { Design } from '../testing/generated/design.ts';
 import { Replicas } from '../testing/generated/replicas.ts';
 import { replicatedStore } from '../testing/generated/soundStore.ts';
 import { type Flaw, openStore } from '../testing/generated/store.ts';
-import { pause } from '../testing/memoryCluster.ts';
+import { memoryCluster, pause } from '../testing/memoryCluster.ts';
 import { check } from '../testing/verdicts.ts';
 import type { Replicated } from './driver/store.ts';
 
@@ -318,4 +318,34 @@ describe('a full copy', { tags: 'long' }, () => {
     const { findings } = await check(() => copying(true), receiver);
     expect(findings.map(({ failure }) => failure.kind)).toEqual(['replica lost writes']);
   });
+});
+
+test('a read that has hung since a fault may answer while the kit counts full copies', async () => {
+  const open = (): Replicated => {
+    const sound = memoryCluster();
+    let hangsNext = false;
+    let release = (): void => {};
+    return {
+      ...sound,
+      async stop(node) {
+        await sound.stop(node);
+        hangsNext = true;
+      },
+      async read() {
+        const hangs = hangsNext;
+        hangsNext = false;
+        if (hangs)
+          await new Promise<void>((resolve) => {
+            release = resolve;
+          });
+        return sound.read();
+      },
+      async fullCopies() {
+        release();
+        await pause(500);
+        return 0;
+      },
+    };
+  };
+  expect((await check(open, { scenarios: ['crash-follower'] })).findings).toEqual([]);
 });

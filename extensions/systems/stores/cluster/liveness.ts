@@ -226,7 +226,8 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       if (this.#hasSeenEnough(since, spentMs)) return true;
       if (!areLevel(excusesLoss)) return false;
       if (isWell()) await whenLevel?.();
-      return true;
+      // A read that has hung since a fault may have answered meanwhile, and the checks would take it for the latest.
+      return areLevel(excusesLoss);
     };
     await this.waitFor('contents', tries, () => this.hasOnlyStragglers(nodes, since));
     return isWell();
