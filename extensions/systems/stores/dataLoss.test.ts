@@ -19,7 +19,7 @@ describe('faults of the machines', () => {
     ['counts nodes that are cut off', 'partition', 'WQ-3 too few copies', 'fixed leader'],
     ['ignores a full disk', 'disk-full', LOST],
     ['copies a damaged node', 'corruption', LOST],
-    ['empty leader stays in office', 'empty-disk', LOST],
+    ['empty leader stays in office', 'empty-disk', 'DU-1 empty disk copied'],
     ['shutdown drops the log', 'rolling-restart', LOST],
   ];
 

@@ -16,19 +16,20 @@ const verbs = new Map([
 ]);
 
 /**
- * By their ids, in the order in which they begin. An operator asks for the first two. Then come the short ones, so that
- * a run with little time has met every fault. A store has those that its design and its faults allow.
+ * By their ids, in the order in which they begin. An operator asks for the first two. An empty disk can cost all data,
+ * and is never repeated. Then come the short ones, so that a run with little time has met every fault. A store
+ * has those that its design and its faults allow.
  */
 export const tableScenarios: readonly string[] = [
   'crash-leader',
   'lost-leader-machine',
   'crash-each',
+  'empty-disk-at-once',
   'partition-minority-leader',
   'rolling-restart-all',
   'freeze-leader',
   'power-all',
   'crash-all',
-  'empty-disk-at-once',
   'second-process-closed',
   'corruption-flip',
   'disk-full-leader',

@@ -49,7 +49,7 @@ function pagingHint({ held }: Readout): string {
 }
 
 /** The loss that the lists since a line show, if there is one. */
-function lossIn(data: Data, since: number, nodes: number, step: number): Violation | undefined {
+function lossIn(data: Data, causes: Losses, since: number, nodes: number, step: number): Violation | undefined {
   const { sets, gap } = data;
   const losses = sets
     .map((set) => ({ set, writes: lostIn(data, set, since, nodes) }))
@@ -63,7 +63,9 @@ function lossIn(data: Data, since: number, nodes: number, step: number): Violati
   const held = first.writes.find(({ item }) => item !== undefined);
   const holders = first.set.nodeCopies(since).flatMap((copy) => (held && copy.shows(held) ? (copy.node ?? []) : []));
   const remains = held && holders.length > 0 ? `; ${nameOf(held)} is still on ${someOf(holders)}` : '';
-  return { ...loss, message: loss.message + remains + pagingHint(first.set.copy()) };
+  // A store that loses a few writes in each failover would otherwise have one finding for that and for losing all.
+  const kind = causes.of(all).some(hasCopiedEmptyDisk) ? 'empty disk copied' : loss.kind;
+  return { ...loss, kind, message: loss.message + remains + pagingHint(first.set.copy()) };
 }
 
 /** Adds the further writes whose values are absent, unreadable or wrong. */
@@ -154,7 +156,7 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
         state !== 'unreadable' || (overdue > since && called > overdue);
       const values = data.lostValues(since).filter(isDefinite);
       const witnesses = holdAll ? outages.members.length : Number.POSITIVE_INFINITY;
-      const loss = withLostValues(lossIn(data, since, witnesses, context.step), values, data, context.step);
+      const loss = withLostValues(lossIn(data, losses, since, witnesses, context.step), values, data, context.step);
       const isSeenOnNodes = context.header.methods.includes('readNode');
       return loss && !isSeenOnNodes
         ? { ...loss, message: `${loss.message} (waited ${seconds(ms)} after the faults)` }

@@ -101,6 +101,16 @@ function harshnessOf(trial: Trial): number {
   return trial.isKill ? harshnesses.kill : harshnesses.power;
 }
 
+/**
+ * A report has one finding of each kind. A compaction that a kill cuts short can cost the old data, which must not hide
+ * behind the newest writes that the same store loses at any kill.
+ */
+export function kindOf({ search, isKill, acknowledged, outcome }: Trial, usual: string): string {
+  if (search === 'first-start') return `${usual} after a crash in its first start`;
+  const isMostLost = outcome.is === 'lost' && 2 * (outcome.items?.length ?? 0) > acknowledged;
+  return search === 'compaction' && isKill && isMostLost ? 'a kill during a compaction takes most of the data' : usual;
+}
+
 function violationOf(trial: Trial, property: string, kind: string, store: Store): Violation {
   const { search, form, outcome, crash, rule, operations = [], folder, pick, isStrict } = trial;
   const step: CrashPointsStep = {
@@ -125,7 +135,7 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
   return {
     property,
     ...(isNote(trial) && { isNote: true }),
-    kind: search === 'first-start' ? `${kind} after a crash in its first start` : kind,
+    kind: kindOf(trial, kind),
     message: message.join('\n'),
     advice: `in the code of the ${isLibrary(store) ? 'library' : 'server'}, ${repairOf(trial)}`,
     ...(proofCommand !== undefined && { proofCommand }),

@@ -4,6 +4,8 @@ import { sample } from '../../../../properties/fastCheck.ts';
 import type { SystemResult } from '../../runner/checkSystem.ts';
 import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
 import { check } from '../../testing/verdicts.ts';
+import { kindOf } from '../crashPoints/check.ts';
+import type { Search } from '../crashPoints/observations.ts';
 import type { Meeting } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import { swarm } from '../swarm.ts';
@@ -100,9 +102,16 @@ describe('a leader that comes back empty at once', () => {
   test('must not spread its empty disk', async () => {
     const result = await play('empty leader stays in office');
     expect(violations(result)).toMatchObject([
-      { property: 'DU-1', kind: 'acknowledged write lost', advice: expect.stringContaining('as a follower') },
+      { property: 'DU-1', kind: 'empty disk copied', advice: expect.stringContaining('as a follower') },
     ]);
     expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(/^at least \d/);
+  });
+
+  test('does not hide behind what a failover loses', async () => {
+    const open = () => memoryCluster('empty leader stays in office', 'replicates later');
+    const options = { scenarios: ['crash-leader', 'empty-disk-at-once'], shrinkExecutions: 0 };
+    const kinds = violations(await check(open, options)).map(({ kind }) => kind);
+    expect(kinds).toEqual(expect.arrayContaining(['acknowledged write lost', 'empty disk copied']));
   });
 
   test('is not excused by a budget that is longer than the store is old', async () => {
@@ -133,6 +142,15 @@ describe('a leader that comes back empty at once', () => {
     expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
     expect(rowOf(result, 'leader/empty-disk')?.[0]).toMatch(lost);
   });
+});
+
+test('a compaction that loses old data at a kill is another finding than the loss of the newest writes', () => {
+  const kindIn = (search: Search, ...items: string[]) => {
+    const state = { search, form: 'any', acknowledged: 3, isKill: true, hasLostPage: false, hasFailedCall: false };
+    return kindOf({ ...state, outcome: { is: 'lost', items } }, 'lost');
+  };
+  expect(kindIn('compaction', 'w3')).toBe(kindIn('writes', 'w3'));
+  expect(kindIn('compaction', 'w1', 'w2', 'w3')).not.toBe(kindIn('writes', 'w3'));
 });
 
 /** Drawing a scenario calls no method. */
