@@ -52,7 +52,7 @@ runs:
   using: composite
   steps:
     - uses: actions/setup-node@v6
-      with: { node-version: 22, package-manager-cache: false }
+      with: { node-version: 26, package-manager-cache: false }
     # Inputs go through the environment, so that no shell reads them.
     - name: Check the inputs
       shell: bash

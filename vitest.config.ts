@@ -94,7 +94,7 @@ export default defineConfig({
     sequence: { sequencer: LongFirst },
     retry: 0,
     // Translating anew would take most of the time of a single test file.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // Tests share no state but the modules, which hold none; loading these anew for each file took a fifth of the time.
     isolate: false,
     // Some long tests wait for real time to pass, during which others can work.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../extensions/simulation/testing/folders.ts';
-import { cpuQuota, usableCores } from './cores.ts';
+import { cpuQuota } from './cores.ts';
 
 const v1 = (quota: number) => ({
   'proc/self/cgroup': '3:cpuset:/\n2:cpu,cpuacct:/docker/abc\n0::/\n',
@@ -16,8 +16,4 @@ const v2 = (ofParent: string) => ({
 test('the quota is read from control groups of both versions, and from the groups above', () => {
   const quotas = [v1(150_000), v2('50000'), v1(-1), v2('max'), {}].map((files) => cpuQuota(folderWith(files)));
   expect(quotas).toEqual([1.5, 0.5, Infinity, Infinity, Infinity]);
-});
-
-test('a quota below two cores allows one thread', () => {
-  expect([usableCores(0.5), usableCores(1.5)]).toEqual([1, 1]);
 });

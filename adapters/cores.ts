@@ -1,11 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-
-/** How many threads can compute at a time. Node.js 20 counts the cores of the machine, whatever a container may use of them. */
-export function usableCores(quota = cpuQuota()): number {
-  return Math.max(1, Math.min(availableParallelism(), Math.floor(quota)));
-}
 
 /**
  * The cores that the control groups of this process allow it; infinite without a quota.

@@ -29,3 +29,8 @@ export function closeServer(server: Server, closing: AbortController): Promise<v
 
 /** A connection that could not be accepted is the loss of one client, which tries again. */
 function ignoreFailedAccept(): void {}
+
+/** Whether a host is this machine itself, so that nobody can be on the way to it. */
+export function isLoopback(host: string): boolean {
+  return host === 'localhost' || host === '::1' || /^127(\.\d+){3}$/.test(host);
+}

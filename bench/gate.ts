@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { usableCores } from '../adapters/cores.ts';
 import { UsageError } from '../cli/errors.ts';
 import { GIB } from '../extensions/simulation/supervisor/memory.ts';
 import { alignedTable, numeric } from '../reports/formats/alignedTable.ts';
@@ -71,7 +70,7 @@ export async function gateCost(gate: Gate, clone = thisClone): Promise<GateCost>
   const [commands, { exitCode }] = [commandsIn(stdout), kit];
   if (commands === undefined) throw new UsageError(`the gate ended with exit code ${exitCode}. ${stderr}`.trim());
   const usage = { peakGib: tree.peakBytes / GIB, processorS: tree.totalS, kitShare: tree.ownS / tree.totalS };
-  return { seconds: gate.seconds, cores: usableCores(), exitCode, commands, ...usage };
+  return { seconds: gate.seconds, cores: availableParallelism(), exitCode, commands, ...usage };
 }
 
 /** The figures as a table for a terminal. */

@@ -22,8 +22,6 @@ export function tuneCompiler(): void {
 export const shortRunFlags: readonly string[] = [
   // An inlined `map` or `find` is compiled for one kind of array, and thrown away when an empty one comes.
   '--no-turbo-inline-array-builtins',
-  // Most functions of a short run are called too seldom to repay their compilation. Later engines count in another way.
-  ...(process.versions.v8.startsWith('11.') ? ['--interrupt-budget=300000'] : []),
 ];
 
 /** Makes the engine compile still less, for a campaign that is over before better code would pay. */

@@ -296,14 +296,7 @@ export type DenseKind = DenseSwitch | 'loseVersion' | 'dropBackendWithoutForce' 
 
 /** One thing that a client, an operator or misfortune does to the system. */
 export type Command =
-  | TabletCommand
-  | ShowBalance
-  | Unmodelled
-  | FullInspection
-  | Monitor
-  | Statement
-  | Pause
-  | SnapshotCommand;
+  TabletCommand | ShowBalance | Unmodelled | FullInspection | Monitor | Statement | Pause | SnapshotCommand;
 
 /** When a command begins or a wait ends, on a system whose timers the kit runs. Any other target ignores all of it. */
 export interface Timing {

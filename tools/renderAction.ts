@@ -2,7 +2,7 @@ import { markdownTable } from '../reports/text.ts';
 import { manifest } from './action/manifest.ts';
 import { page } from './page.ts';
 
-const steps = `1. It installs Node.js 22, which stays on the \`PATH\` for the rest of the job.
+const steps = `1. It installs Node.js 26, which stays on the \`PATH\` for the rest of the job.
 2. It checks the inputs, and names each one that is missing or wrong. The contents of the files that the inputs name are checked later, in step 4, but before any frontend starts.
 3. It installs and builds the kit in the action's own folder. Your repository needs no \`package.json\`.
 4. It runs the kit, which writes the job summary and annotations. The step fails unless the [exit code](../reference/commands.md#exit-codes) is 0, or 3 with \`fail-on-change: false\`.
@@ -14,7 +14,7 @@ GitHub Enterprise Server does not support the version of \`upload-artifact\` tha
 const runner = `The runner needs Linux, and [a JDK, memory and disk](frontend.md#requirements) for the frontend. The action needs no permissions and no secrets of yours.
 It changes no setting of the system. So on Ubuntu 24.04, it can [cut the frontend off from the network](frontend.md#what-runs-on-your-machine) only if [an earlier step has allowed user namespaces](../installation.md#github-actions).
 
-Build StarRocks in its development image, but run the action outside it. Node.js 22 cannot start in \`dev-env-centos7\`, whose glibc is too old.
+Build StarRocks in its development image, but run the action outside it. Node.js 26 cannot start in \`dev-env-centos7\`, whose glibc is too old.
 \`dev-env-ubuntu\` lacks \`ip\` and the right to make namespaces, so a frontend there would not be cut off from the network.
 
 GitHub's artifacts do not keep the permissions of files, so a frontend's scripts would no longer be executable. To pass a frontend from one job to another, pack it with \`tar\`.`;

@@ -156,7 +156,7 @@ export function renderLayers(): string {
     return override(includes, [...outer(layer, isTest ? 'extensions' : undefined), ...hidden, ...more]);
   });
   overrides.push(override(extensionTests, outer('cli')));
-  const $schema = 'https://biomejs.dev/schemas/2.5.15/schema.json';
+  const $schema = 'https://biomejs.dev/schemas/2.6.13/schema.json';
   return `${JSON.stringify({ $schema, overrides }, undefined, 2)}\n`;
 }
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unstagedBy } from '../cli/staging/confirm.ts';
 import { adapterOn } from '../extensions/cluster/local/adapter.ts';
 import { startCluster } from '../extensions/cluster/local/cluster.ts';
@@ -9,6 +9,7 @@ import { changeLeader, crash, createTable, fault, heal, load, replicate, wait } 
 import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
+import { sample } from '../properties/fastCheck.ts';
 
 /*
  * Plays random partitions and elections on a real cluster with three frontends. Each scenario is saved for `replay` before it runs.
@@ -69,7 +70,7 @@ const [folder, seed = '1', count = '10'] = process.argv.slice(2);
 if (folder === undefined) throw new Error('usage: searchPartitions.ts FOLDER [SEED] [SCENARIOS]');
 const opening = ['t1', 't2'].flatMap((table) => [createTable({ table, buckets: 4 }), load(`first_${table}`, table)]);
 const episodes = fc.tuple(...Array.from({ length: EPISODES }, (_, nth) => episode(nth + 1)));
-const drawn = fc.sample(episodes, { seed: Number(seed), numRuns: Number(count), unbiased: true });
+const drawn = sample(episodes, { seed: Number(seed), numRuns: Number(count), unbiased: true });
 const profile = profiles['documented-3.4'];
 const logFiles = [resolve(`partitions-${seed}-fe.log`), resolve(`partitions-${seed}-be.log`)] as const;
 for (const file of logFiles) writeFileSync(file, '');

@@ -30,7 +30,7 @@ jobs:
     timeout-minutes: 75
     # The stages install Debian's packages, and make namespaces and mounts.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v6

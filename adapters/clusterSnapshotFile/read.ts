@@ -19,8 +19,7 @@ export interface ReadOptions {
 
 /** What a file says, with what is allowed but seldom meant; or all that is wrong with it, in the order of the lines. */
 export type ReadRestoreFile =
-  | { readonly value: RestoreFile; readonly warnings: readonly PlacedFlaw[] }
-  | { readonly flaws: readonly PlacedFlaw[] };
+  { readonly value: RestoreFile; readonly warnings: readonly PlacedFlaw[] } | { readonly flaws: readonly PlacedFlaw[] };
 
 /**
  * Reads `cluster_snapshot.yaml` strictly (Appendix; S13 to S16; interpretations 28 and 29). An empty file is one without

@@ -26,13 +26,13 @@ describe('a syntax error has its place', () => {
     [`${'['.repeat(1001)}1`, '1:1001 lists and mappings are nested more than 1000 deep; fewer levels'],
   ])('%j', (text, flaw) => expect(flawIn(text)).toBe(flaw));
 
-  test('wherever JSON.parse finds one, and nowhere else', { tags: 'long' }, () => {
+  test('wherever JSON.parse finds one, and nowhere else', { tags: 'long' }, async () => {
     const pieces = fc.constantFrom(...'[]{},:"1e+-.0\\ \n'.split(''), '"a"', 'true', 'null', '\\u0041', '"a":');
     const edited = fc.tuple(fc.json(), fc.nat(), fc.nat(2), pieces).map(([text, at, length, piece]) => {
       const start = at % (text.length + 1);
       return text.slice(0, start) + piece + text.slice(start + length);
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.json(),

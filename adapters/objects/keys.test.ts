@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { checkKey, compareKeys } from './keys.ts';
 
 describe('keys', () => {
-  test('are ordered by their UTF-8 bytes', () => {
+  test('are ordered by their UTF-8 bytes', async () => {
     const text = fc.string({
       unit: fc.constantFrom('a', '~', 'é', '\ud7ff', '\ue000', '\uffff', '\u{10000}', '\u{10ffff}'),
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (left, right) => {
         expect(Math.sign(compareKeys(left, right))).toBe(Buffer.compare(Buffer.from(left), Buffer.from(right)));
       }),

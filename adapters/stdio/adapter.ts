@@ -1,8 +1,8 @@
+import { availableParallelism } from 'node:os';
 import { isMainThread } from 'node:worker_threads';
 import type { Profile } from '../../model/profile.ts';
 import type { Topology } from '../../model/scenario.ts';
 import { type AsyncAdapter, type AsyncSession, Breakdown, TargetError } from '../adapter.ts';
-import { usableCores } from '../cores.ts';
 import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import { createChecks } from './checks.ts';
@@ -38,7 +38,7 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
   const checks = createChecks();
   const start = async () => {
     // Copies in other threads come from `--jobs`, which keeps the cores busy.
-    const program = startProgram(argv, options.env ?? process.env, isMainThread && usableCores() > 1);
+    const program = startProgram(argv, options.env ?? process.env, isMainThread && availableParallelism() > 1);
     const conversation = new Conversation(program, checks);
     const request = { ask: 'hello', protocol: PROTOCOL_VERSION, profile: profile.name };
     return { program, conversation, hello: await conversation.ask('hello', request, timeoutMs).catch(unreachable) };

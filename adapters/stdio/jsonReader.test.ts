@@ -51,8 +51,8 @@ describe('a reader of JSON', () => {
     ]);
   });
 
-  it('agrees with JSON.parse on any documents, one after the other', () => {
-    fc.assert(fc.property(fc.array(fc.json()), (texts) => expectLikeJsonParse([...texts, ...texts])));
+  it('agrees with JSON.parse on any documents, one after the other', async () => {
+    await fc.assert(fc.property(fc.array(fc.json()), (texts) => expectLikeJsonParse([...texts, ...texts])));
   });
 
   it('agrees with JSON.parse on every slip of one character', () => {

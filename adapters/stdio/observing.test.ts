@@ -58,8 +58,8 @@ const looks = fc.tuple(
   ...[[1], [1, 2], [1, 2], [2], [2, 3], [2, 3], [3, 2]].map((ids) => fc.tuple(...ids.map(tableOf))),
 );
 
-test('each observation has the tables that were shown, and calls just those tablets touched that differ', () => {
-  fc.assert(
+test('each observation has the tables that were shown, and calls just those tablets touched that differ', async () => {
+  await fc.assert(
     fc.property(looks, (sequence) => {
       const observer = new Observer();
       const lists = { backends: [], pending: [], running: [], history: [], scheduled: [], slots: [] };

@@ -69,13 +69,7 @@ export interface WireObservation {
 }
 
 type SharedDataOption =
-  | 'isUp'
-  | 'clockMs'
-  | 'followerSnapshots'
-  | 'followerJobs'
-  | 'frontends'
-  | 'computeNodes'
-  | 'restoreState';
+  'isUp' | 'clockMs' | 'followerSnapshots' | 'followerJobs' | 'frontends' | 'computeNodes' | 'restoreState';
 
 /** A cluster with shared data as plain JSON: what is left out is empty, or as in a cluster at rest. */
 export type WireSharedData = Omit<SharedDataView, SharedDataOption | 'catalog' | 'bucket' | 'retentionMs'> &

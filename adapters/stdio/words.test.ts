@@ -18,10 +18,10 @@ test.each(['a "b', "a 'b", 'a $(b', 'a <<END\nb\nEND', '"$('.repeat(50_000)])('s
   expect(lex(script).isSure).toBe(false);
 });
 
-test('words that another library has quoted come back as they were', () => {
+test('words that another library has quoted come back as they were', async () => {
   const word = fc.string({ unit: fc.constantFrom(...'ab $`"\'\\;&|()<>#{}\n') });
   const comesBack = fc.property(fc.array(word, { minLength: 1 }), (words) => {
     expect(commandsOf(quote(words))).toEqual([words]);
   });
-  fc.assert(comesBack, { seed: 1 });
+  await fc.assert(comesBack, { seed: 1 });
 });

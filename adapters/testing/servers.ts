@@ -3,6 +3,7 @@ import { afterAll, aroundEach, beforeAll } from 'vitest';
 import { type RunningServer, type ServeOptions, serve } from '../../extensions/server/serve.ts';
 import { type ProfileName, profiles } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
+import { typeCast } from '../starrocks/connection/wire.ts';
 import { withoutWaiting } from './skippingClock.ts';
 
 /** A client of a test: results as texts, refusals as values. */
@@ -118,7 +119,7 @@ function clientOn(connection: () => Connection): TestClient {
 }
 
 async function resultOf(connection: Connection, sql: string) {
-  const [rows, fields] = await connection.query({ sql, rowsAsArray: true, typeCast: (field) => field.string() });
+  const [rows, fields] = await connection.query({ sql, rowsAsArray: true, typeCast });
   if (!Array.isArray(rows)) return { columns: [], rows: [[infoOf(rows)]] };
   return { columns: fields.map((field) => field.name), rows: rows.map(cellsOf) };
 }

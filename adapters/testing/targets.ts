@@ -81,7 +81,7 @@ export function byteProxy(
 export function withRows(answer: Buffer, change: (row: Buffer) => Buffer): Buffer {
   const packets: Buffer[] = [];
   let ends = 0;
-  for (let at = 0; at + 4 <= answer.length; ) {
+  for (let at = 0; at + 4 <= answer.length;) {
     const length = answer.readUIntLE(at, 3);
     const payload = answer.subarray(at + 4, at + 4 + length);
     const isEnd = payload[0] === 0xfe && length < 9;

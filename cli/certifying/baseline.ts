@@ -1,6 +1,6 @@
+import { availableParallelism } from 'node:os';
 import { resolve, sep } from 'node:path';
 import type { Command } from 'commander';
-import { usableCores } from '../../adapters/cores.ts';
 import type { StoredBug } from '../../engine/index.ts';
 import { expectOldBugFolder, readOldBugs } from '../../reports/oldBugs/folder.ts';
 import type { OpenBuild } from '../compare/threadedBuild.ts';
@@ -73,7 +73,8 @@ export async function openWithBaseline(
   const { without = [], release, hasSharedData = false } = given;
   const wishes = { without, release, hasSharedData, isProfileGiven: true, mustRepeat: true, search: { jobs: 1 } };
   // Custom properties are code, which cannot be sent to another thread.
-  const isApart = usableCores() > 1 && [spec, base].every(fitsThread) && options.customProperties === undefined;
+  const isApart =
+    availableParallelism() > 1 && [spec, base].every(fitsThread) && options.customProperties === undefined;
   const cores = isApart ? coresForTwo() : [];
   const opening = [
     openTarget(spec, profile, false, { ...given, mustRepeat: true, search: wishes.search }),

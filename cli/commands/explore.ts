@@ -1,5 +1,5 @@
+import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
-import { usableCores } from '../../adapters/cores.ts';
 import { type Mutant, mutants } from '../../adapters/mutants/catalog.ts';
 import type { Scope, SearchResult, Violation } from '../../extensions/explore/index.ts';
 import { type Extent, pinnedProfile, pins, scopes, sharedDataScopes } from '../../extensions/explore/index.ts';
@@ -88,7 +88,7 @@ function list({ format }: ExploreOptions, context: Context): number {
 }
 
 async function explore(options: ExploreOptions, context: Context): Promise<number> {
-  const { profile, behaviour = profile, mutant, maxStates, jobs = usableCores() } = options;
+  const { profile, behaviour = profile, mutant, maxStates, jobs = availableParallelism() } = options;
   const progress = progressLine(context.stderr);
   const orders = (options.scope ?? scopesFor(mutant)).map(({ name }) => {
     return { scope: name, profile, behaviour, mutant: mutant?.name, maxStates };

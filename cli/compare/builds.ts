@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Adapter, TargetError } from '../../adapters/adapter.ts';
-import { usableCores } from '../../adapters/cores.ts';
 import { type Side, withoutRealTime } from '../../extensions/compare/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { logsOf } from '../../reports/logs.ts';
@@ -67,7 +67,7 @@ export class Builds {
   /** Starts two. Of two frontends, the base gets another thread if there is a core for it. */
   openBoth(base: TargetSpec, target: TargetSpec, env: Io['env']): Promise<[Adapter, Adapter]> {
     if (isFrontend(target)) tuneForShortRun();
-    if (usableCores() < 2 || ![base, target].every(fitsThread))
+    if (availableParallelism() < 2 || ![base, target].every(fitsThread))
       return Promise.all([this.open(base, 'base'), this.open(target, 'target')]);
     const { terminal: _, ...wishes } = this.#wishesFor(base, 'base');
     this.#cores = coresForTwo();

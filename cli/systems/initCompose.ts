@@ -86,7 +86,7 @@ export async function composeStart(given: string | undefined, folder: string): P
   const written = await asWritten(merged);
   const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, written);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
-  const packages = ['testcontainers@11', protocol?.library?.name ?? []].flat().join(' ');
+  const packages = ['testcontainers', protocol?.library?.name ?? []].flat().join(' ');
   const advice =
     doubt === undefined
       ? [

@@ -112,7 +112,7 @@ export async function withTestcontainers<T>(start: () => Promise<T>): Promise<T>
     return await start();
   } catch (error) {
     if (codeOf(error) !== 'ERR_MODULE_NOT_FOUND') throw error;
-    const why = 'clusters in containers need the package testcontainers: npm install testcontainers@11';
+    const why = 'clusters in containers need the package testcontainers: npm install testcontainers';
     throw new ConfigurationError(why, error);
   }
 }

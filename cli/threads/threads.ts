@@ -1,7 +1,7 @@
+import { availableParallelism } from 'node:os';
 import type { MessagePort } from 'node:worker_threads';
 import type { Command } from 'commander';
 import { closeInTime, OWN_CLOSE_MS } from '../../adapters/closing.ts';
-import { usableCores } from '../../adapters/cores.ts';
 import { inLanes } from '../../engine/index.ts';
 import { integerValue } from '../values.ts';
 import type * as tasks from './tasks.ts';
@@ -28,7 +28,7 @@ export function withJobs(command: Command): Command {
  * @param worthwhile how many the work can keep busy for long enough: each takes seconds to start and to get up to speed.
  */
 export function threadCount({ jobs }: JobsOptions, worthwhile: number): number {
-  return jobs ?? Math.max(1, Math.min(usableCores(), Math.floor(worthwhile)));
+  return jobs ?? Math.max(1, Math.min(availableParallelism(), Math.floor(worthwhile)));
 }
 
 /** Threads that call the functions of `tasks.ts`. */
@@ -77,7 +77,7 @@ export async function startThreads(
     teardown: 'closeTarget',
   });
   return {
-    run: (name, order, transferList = []) => pool.run(order, { name, transferList }),
+    run: (name, order, transfer = []) => pool.run(order, { name, transferList: { transfer } }),
     end: async () => void (await closeInTime('a thread', pool.destroy(), OWN_CLOSE_MS)),
   };
 }

@@ -11,7 +11,7 @@ import { walkOptionsOf } from './walkOptions.ts';
 export function* racesOf({ options, totals, budget }: CampaignContext, run: number): Generator<ScenarioTrial[]> {
   if (options.adapter.followsTiming !== true) return;
   const races = racesOfRun(walkOptionsOf(options), options.suites, options.seed, run);
-  for (let next = races.next([]); !next.done && !budget.isSearchOver; ) {
+  for (let next = races.next([]); !next.done && !budget.isSearchOver;) {
     const seen: SeenStep[] = [];
     const hasOverlapped = (): boolean => seen.some(({ after }) => after.isOverlapped);
     const trial: ScenarioTrial = {

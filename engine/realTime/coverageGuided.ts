@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import type { Command, Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';

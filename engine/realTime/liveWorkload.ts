@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Adapter, SyncAdapter } from '../../adapters/adapter.ts';
 import type { Scenario, Topology } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';

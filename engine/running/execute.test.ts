@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Adapter, type AsyncAdapter, TargetError } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
@@ -7,6 +6,7 @@ import { profiles } from '../../model/profile.ts';
 import { tabletRuns } from '../../model/replication/recall.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
+import { sample } from '../../properties/fastCheck.ts';
 import type { Property } from '../../properties/questions/index.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
@@ -138,7 +138,7 @@ describe('the reference in memory', () => {
       ]);
     };
     for (let seed = 1; seed <= 15; seed += 1) {
-      const [scenario = expect.unreachable()] = fc.sample(arbitrary, { seed, numRuns: 1 });
+      const [scenario = expect.unreachable()] = sample(arbitrary, { seed, numRuns: 1 });
       const stranger = structuredClone(scenario);
       expect(tabletRuns.recall(scenario.topology, profile)?.steps.length).toBe(scenario.commands.length);
       expect(tabletRuns.recall(stranger.topology, profile)).toBeUndefined();

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Shrinks, sample, shrinksOf } from '../../properties/fastCheck.ts';
+import { sample } from '../../properties/fastCheck.ts';
 import type { Random } from './random.ts';
 
 /** Generates by a function. A failing scenario is shrunk by `ScenarioArbitrary`, whatever has generated it. */
@@ -19,8 +19,8 @@ class Generated<T> extends fc.Arbitrary<T> {
     return false;
   }
 
-  override shrink(): Shrinks<T> {
-    return shrinksOf([].values());
+  override shrink(): IteratorObject<fc.Value<T>> {
+    return [].values();
   }
 }
 

@@ -9,8 +9,10 @@ import { initialState, step } from '../../model/replication/step.ts';
 import { usedShareOf } from '../../model/replication/usage.ts';
 import type { Command, CommandKind, Scenario } from '../../model/scenario.ts';
 import { choiceTape } from '../../model/util/choiceTape.ts';
+import { sample } from '../../properties/fastCheck.ts';
 import { suites } from '../../properties/questions/index.ts';
 import { ScenarioArbitrary } from '../shrinking/arbitrary.ts';
+import { runDetailsOf } from '../testing/runDetails.ts';
 import { sharedDataEmphases } from './sharedData/emphasis.ts';
 import { emphases } from './tablets/emphasis.ts';
 
@@ -25,12 +27,12 @@ function arbitrary(length: number, capabilities = adapter.capabilities, suite = 
 
 function drawn(suite: string, profileName: ProfileName, seed: number, numRuns: number): readonly Scenario[] {
   const options = { profile: profiles[profileName], suite, length: 150, capabilities: adapter.capabilities };
-  return fc.sample(new ScenarioArbitrary(options), { seed, numRuns });
+  return sample(new ScenarioArbitrary(options), { seed, numRuns });
 }
 
 describe('scenarios', () => {
   it('are the same for the same seed', { tags: 'long' }, () => {
-    const draw = (): unknown => fc.sample(arbitrary(100), { seed: 3, numRuns: 5 });
+    const draw = (): unknown => sample(arbitrary(100), { seed: 3, numRuns: 5 });
     expect(draw()).toEqual(draw());
   });
 
@@ -47,7 +49,7 @@ describe('scenarios', () => {
   });
 
   it('are plain JSON', () => {
-    for (const scenario of fc.sample(arbitrary(60), { seed: 4, numRuns: 10 })) {
+    for (const scenario of sample(arbitrary(60), { seed: 4, numRuns: 10 })) {
       expect(JSON.parse(JSON.stringify(scenario))).toEqual(scenario);
     }
   });
@@ -55,7 +57,7 @@ describe('scenarios', () => {
   it('use every kind of command, and refused ones too', { tags: 'long' }, () => {
     const kinds = new Set<CommandKind>();
     let refused = 0;
-    for (const scenario of fc.sample(arbitrary(150, adapter.capabilities, suites.join()), {
+    for (const scenario of sample(arbitrary(150, adapter.capabilities, suites.join()), {
       seed: 5,
       numRuns: 50,
     })) {
@@ -93,16 +95,16 @@ describe('scenarios', () => {
 
   it('are about tablets only where the target has no shared-data clusters', () => {
     const capabilities = new Set([...adapter.capabilities].filter((kind) => kind !== 'enableSnapshots'));
-    const several = fc.sample(arbitrary(5, capabilities, suites.join()), { seed: 2, numRuns: 20 });
+    const several = sample(arbitrary(5, capabilities, suites.join()), { seed: 2, numRuns: 20 });
     expect(several.every(({ topology }) => topology.sharedData === undefined)).toBe(true);
-    expect(() => fc.sample(arbitrary(5, capabilities, 'snapshot,restore'), 1)).toThrow(
+    expect(() => sample(arbitrary(5, capabilities, 'snapshot,restore'), { seed: 2, numRuns: 1 })).toThrow(
       /can do nothing of what snapshot,restore is about/,
     );
   });
 
   it('end where a target can do nothing more', () => {
     const capabilities = new Set(['createTable'] as const);
-    const ended = fc.sample(arbitrary(20, capabilities, 'replication'), { seed: 2, numRuns: 5 });
+    const ended = sample(arbitrary(20, capabilities, 'replication'), { seed: 2, numRuns: 5 });
     expect(ended.every(({ commands }) => commands.length > 0 && commands.length < 10)).toBe(true);
   });
 
@@ -118,7 +120,7 @@ describe('scenarios', () => {
   });
 
   it('are mostly long', () => {
-    const lengths = fc.sample(arbitrary(200), { seed: 6, numRuns: 9 }).map((scenario) => scenario.commands.length);
+    const lengths = sample(arbitrary(200), { seed: 6, numRuns: 9 }).map((scenario) => scenario.commands.length);
     expect(lengths.filter((length) => length > 140).length).toBeGreaterThan(5);
   });
 
@@ -126,14 +128,14 @@ describe('scenarios', () => {
     const capabilities = new Set(
       [...adapter.capabilities].filter((kind) => kind !== 'crashBackend' && kind !== 'heal'),
     );
-    const drawn = fc.sample(arbitrary(100, capabilities), { seed: 7, numRuns: 20 });
+    const drawn = sample(arbitrary(100, capabilities), { seed: 7, numRuns: 20 });
     const kinds = new Set(drawn.flatMap((scenario) => scenario.commands.map((command) => command.do)));
     expect(kinds.has('crashBackend') || kinds.has('heal')).toBe(false);
   });
 
-  it('shrink without the context in which they were drawn', { tags: 'long' }, () => {
-    const scenario = fc.sample(arbitrary(80), { seed: 8, numRuns: 10 }).find(({ commands }) => commands.some(isLoad));
-    const details = fc.check(
+  it('shrink without the context in which they were drawn', { tags: 'long' }, async () => {
+    const scenario = sample(arbitrary(80), { seed: 8, numRuns: 10 }).find(({ commands }) => commands.some(isLoad));
+    const details = await runDetailsOf(
       fc.property(arbitrary(80), (candidate) => !candidate.commands.some(isLoad)),
       { numRuns: 1, examples: scenario === undefined ? [] : [[scenario]] },
     );

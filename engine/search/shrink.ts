@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import { type Shrinks, shrinksOf } from '../../properties/fastCheck.ts';
 import { yielding } from './pacing/yielding.ts';
 
 /** What came of running some candidates. */
@@ -62,9 +61,9 @@ export function withoutContext<Case>(scenario: Case): fc.Value<Case> {
 /** The arbitrary of one known case, with its own way to simplify it. */
 export class ShrinkableCase<Case> extends fc.Arbitrary<Case> {
   readonly #start: Case;
-  readonly #simpler: (scenario: Case, context: unknown) => IterableIterator<fc.Value<Case>>;
+  readonly #simpler: (scenario: Case, context: unknown) => IteratorObject<fc.Value<Case>>;
 
-  constructor(start: Case, simpler: (scenario: Case, context: unknown) => IterableIterator<fc.Value<Case>>) {
+  constructor(start: Case, simpler: (scenario: Case, context: unknown) => IteratorObject<fc.Value<Case>>) {
     super();
     this.#start = start;
     this.#simpler = simpler;
@@ -78,7 +77,7 @@ export class ShrinkableCase<Case> extends fc.Arbitrary<Case> {
     return value === this.#start;
   }
 
-  override shrink(scenario: Case, context: unknown): Shrinks<Case> {
-    return shrinksOf(this.#simpler(scenario, context));
+  override shrink(scenario: Case, context: unknown): IteratorObject<fc.Value<Case>> {
+    return this.#simpler(scenario, context);
   }
 }

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { simplerCommands } from '../../model/commands/definitions.ts';
 import type { Command, OwnCommand, Scenario, Topology } from '../../model/scenario.ts';
-import { type Shrinks, shrinksOf } from '../../properties/fastCheck.ts';
 import { replaced, without } from '../scenarios/edits.ts';
 import { oneIn, oneOf, type Random } from '../scenarios/random.ts';
 import { sourceOf } from '../scenarios/seeded.ts';
@@ -54,8 +53,8 @@ export class ScenarioArbitrary extends fc.Arbitrary<Scenario> {
     return hasKeys(value, 'commands', 'topology');
   }
 
-  override shrink(scenario: Scenario, context?: unknown): Shrinks<Scenario> {
-    return shrinksOf(this.#simpler(scenario, context));
+  override shrink(scenario: Scenario, context?: unknown): IteratorObject<fc.Value<Scenario>> {
+    return this.#simpler(scenario, context);
   }
 
   *#simpler(scenario: Scenario, context: unknown): Generator<fc.Value<Scenario>> {
@@ -89,8 +88,8 @@ export class TopologyArbitrary extends fc.Arbitrary<Topology> {
     return hasKeys(value, 'backends');
   }
 
-  override shrink(topology: Topology): Shrinks<Topology> {
-    return shrinksOf(withoutContext(simplerTopologies(topology)));
+  override shrink(topology: Topology): IteratorObject<fc.Value<Topology>> {
+    return withoutContext(simplerTopologies(topology));
   }
 }
 
@@ -116,8 +115,8 @@ export class CommandArbitrary extends fc.Arbitrary<Command> {
     return hasKeys(value, 'do');
   }
 
-  override shrink(command: Command): Shrinks<Command> {
-    return shrinksOf(withoutContext(simplerCommands(command)));
+  override shrink(command: Command): IteratorObject<fc.Value<Command>> {
+    return withoutContext(simplerCommands(command));
   }
 }
 

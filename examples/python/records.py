@@ -1,7 +1,6 @@
 """What the frontend knows (versions, tasks) and what is really stored (rows), kept apart."""
 
 from dataclasses import dataclass, field
-from typing import Dict, List, Optional, Set
 
 DATABASE_ID = 10_000
 FULL_SHARE = 0.9
@@ -32,11 +31,11 @@ class Disk:
 class Backend:
     name: str
     id: int
-    disks: List[Disk]
+    disks: list[Disk]
     running: bool = True  # what is true
     alive: bool = True  # what the last heartbeat said
     decommissioned: bool = False
-    faults: Set[str] = field(default_factory=set)
+    faults: set[str] = field(default_factory=set)
 
     def takes_replicas(self):
         return self.alive and not self.decommissioned
@@ -53,7 +52,7 @@ class Replica:
     version: int = 1
     failed: int = -1
     # What is stored: the load behind each version, and up to where versions were merged into one.
-    rows: Dict[int, str] = field(default_factory=dict)
+    rows: dict[int, str] = field(default_factory=dict)
     merged: int = 0
 
 
@@ -62,9 +61,9 @@ class Tablet:
     id: int
     partition: "Partition"
     row_bytes: int
-    replicas: List[Replica]
-    moved: Optional[Replica] = None  # the replica that a move has copied, and that is to go
-    arrived: Optional[Replica] = None  # its copy
+    replicas: list[Replica]
+    moved: Replica | None = None  # the replica that a move has copied, and that is to go
+    arrived: Replica | None = None  # its copy
 
     def replica_on(self, backend):
         return next((replica for replica in self.replicas if replica.backend is backend), None)
@@ -82,7 +81,7 @@ class Partition:
     visible: int = 1
     committed: int = 1
     hinted_until_ms: int = 0  # ADMIN REPAIR TABLE (R21)
-    tablets: List[Tablet] = field(default_factory=list)
+    tablets: list[Tablet] = field(default_factory=list)
 
 
 @dataclass(eq=False)
@@ -92,17 +91,17 @@ class Table:
     replication_num: int
     write_quorum: str
     medium: str
-    partitions: Dict[str, Partition] = field(default_factory=dict)
+    partitions: dict[str, Partition] = field(default_factory=dict)
 
 
 @dataclass(eq=False)
 class Load:
     label: str
     table: Table
-    partitions: List[Partition]
-    stored_on: Set[int]  # ids of replicas
-    versions: Dict[str, int] = field(default_factory=dict)  # by partition, once it is committed
-    prepared_ms: Optional[int] = None
+    partitions: list[Partition]
+    stored_on: set[int]  # ids of replicas
+    versions: dict[str, int] = field(default_factory=dict)  # by partition, once it is committed
+    prepared_ms: int | None = None
 
 
 @dataclass(eq=False)
@@ -113,12 +112,12 @@ class Task:
     created_ms: int
     kind: str = "REPAIR"
     state: str = "PENDING"
-    visited_ms: Optional[int] = None
-    started_ms: Optional[int] = None
-    finished_ms: Optional[int] = None
+    visited_ms: int | None = None
+    started_ms: int | None = None
+    finished_ms: int | None = None
     message: str = ""
-    source: Optional[Replica] = None
-    destination: Optional[Replica] = None
+    source: Replica | None = None
+    destination: Replica | None = None
     version: int = -1  # what the clone must bring
-    leaving: Optional[Replica] = None  # the redundant replica that this task removes
-    awaited: Set[str] = field(default_factory=set)  # loads that must end before it may go
+    leaving: Replica | None = None  # the redundant replica that this task removes
+    awaited: set[str] = field(default_factory=set)  # loads that must end before it may go

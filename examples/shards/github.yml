@@ -11,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npx tabletproof certify --target stdio:./build/my-scheduler --runs 8000 --shard ${{ matrix.shard }}/8
       - uses: actions/upload-artifact@v7
@@ -26,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm ci
       - uses: actions/download-artifact@v8
         with: { pattern: shard-*, path: shards }

@@ -145,7 +145,7 @@ class LiveRuns {
       if (known !== undefined) yield known;
     }
     const attempts = this.#pauses.after(run);
-    for (let next = attempts.next(); !next.done; ) {
+    for (let next = attempts.next(); !next.done;) {
       const scenario = next.value;
       this.#options.onExtra?.('trying to make a cycle of locks hang');
       const traces = await this.#pair.both((build) => build.judge(scenario));

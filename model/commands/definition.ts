@@ -7,14 +7,7 @@ import type { SuiteWeights } from './switches.ts';
 
 /** What puts a command into the lists of `kinds.ts`, which say what each means. */
 export type Trait =
-  | 'quiet'
-  | 'shows'
-  | 'ownTables'
-  | 'wholeCluster'
-  | 'reachesBackends'
-  | 'mayStayOpen'
-  | 'catalog'
-  | 'unseen';
+  'quiet' | 'shows' | 'ownTables' | 'wholeCluster' | 'reachesBackends' | 'mayStayOpen' | 'catalog' | 'unseen';
 
 /** A fault as a bar in the timeline of a report. */
 export interface Mark {

@@ -2,7 +2,6 @@ import { cancelClonesOf, forgetClones } from '../clones/running.ts';
 import type { FaultSwitch, Obeys } from '../commands/switches.ts';
 import type { Medium, OnReplica, Outcome, SetReplicaStatus, SwitchFault } from '../scenario.ts';
 import { addPaths, removePaths } from '../slots/slots.ts';
-import { copyWith } from '../util/copyWith.ts';
 import { memoizedLatest } from '../util/memo.ts';
 import { noFaults, turned } from './backendFaults.ts';
 import { backendWith, replicaWith } from './change.ts';
@@ -191,7 +190,7 @@ export function switchFault(draft: Draft, { do: kind, backend, on }: SwitchFault
 export function setFaults(draft: Draft, name: string, faults: Partial<BackendFaults>): Outcome {
   const backend = backendNamed(draft.state, name);
   if (backend === undefined) return refused(`Backend does not exist [${name}]`);
-  putBackend(draft, backendWith(backend, { faults: copyWith(backend.faults, faults) }));
+  putBackend(draft, backendWith(backend, { faults: { ...backend.faults, ...faults } }));
   return done;
 }
 

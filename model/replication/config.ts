@@ -1,7 +1,6 @@
 import type { Profile } from '../profile.ts';
 import type { Outcome, SetConfig } from '../scenario.ts';
 import { takeOverSlots } from '../slots/slots.ts';
-import { copyWith } from '../util/copyWith.ts';
 import { memoized } from '../util/memo.ts';
 import { configItems, parsed } from './configItems.ts';
 import type { Draft } from './draft.ts';
@@ -47,8 +46,8 @@ function change(draft: Draft, changed: Partial<Config>, starts: boolean): void {
   draft.changes += 1;
   const { slotsPerPath } = changed;
   const clamped =
-    slotsPerPath === undefined ? changed : copyWith(changed, { slotsPerPath: draft.rules.clampSlots(slotsPerPath) });
-  draft.state.config = copyWith(draft.state.config, clamped);
+    slotsPerPath === undefined ? changed : { ...changed, slotsPerPath: draft.rules.clampSlots(slotsPerPath) };
+  draft.state.config = { ...draft.state.config, ...clamped };
   if (slotsPerPath === undefined) return;
   if (starts || draft.state.config.slotsChange === 'atOnce') takeOverSlots(draft);
 }

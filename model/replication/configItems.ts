@@ -1,5 +1,4 @@
 import type { Profile } from '../profile.ts';
-import { copyWith } from '../util/copyWith.ts';
 import type { Config } from './state.ts';
 
 /** An item of the FE's configuration (configuration.md). */
@@ -194,7 +193,7 @@ export function times(key: NumberIn<Profile>, unit = 1): ProfileNumber {
 function ofDiskLimit(key: keyof Profile['diskLimit'], unit: number): ProfileNumber {
   return {
     read: ({ diskLimit }) => Math.round(diskLimit[key] * unit),
-    change: ({ diskLimit }, value) => ({ diskLimit: copyWith(diskLimit, { [key]: value / unit }) }),
+    change: ({ diskLimit }, value) => ({ diskLimit: { ...diskLimit, [key]: value / unit } }),
   };
 }
 

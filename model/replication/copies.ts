@@ -1,4 +1,3 @@
-import { copyWith } from '../util/copyWith.ts';
 import { keptOf } from '../util/lists.ts';
 import type { Copy, Rowset } from './state.ts';
 
@@ -72,7 +71,7 @@ export function compacted(copy: Copy, version: number): Copy {
     else rest.push(rowset);
   }
   const base: Rowset = { first: 1, last: newest, loads: merged };
-  return newest < 1 ? copy : copyWith(copy, { rowsets: [base, ...rest] });
+  return newest < 1 ? copy : { ...copy, rowsets: [base, ...rest] };
 }
 
 /** The loads whose rows a reader of `version` finds in the copy. */

@@ -1,4 +1,3 @@
-import { copyWith } from '../util/copyWith.ts';
 import { copyOfMap } from '../util/lists.ts';
 import { addOrdinal, noOrdinals, type OrdinalSet, ordinalsIn, removeOrdinal } from '../util/ordinals.ts';
 import { at, set } from '../util/vector.ts';
@@ -184,9 +183,10 @@ export function putTable(draft: Draft, table: Table): void {
 }
 
 export function putPartition(draft: Draft, table: Table, index: number, partition: Partition): Table {
-  const changed = copyWith(table, {
+  const changed = {
+    ...table,
     partitions: table.partitions.map((other, at) => (at === index ? partition : other)),
-  });
+  };
   putTable(draft, changed);
   return changed;
 }

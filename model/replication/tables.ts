@@ -1,5 +1,4 @@
 import type { AlterReplicationNum, AlterWriteQuorum, CreateTable, DropTable, Medium, Outcome } from '../scenario.ts';
-import { copyWith } from '../util/copyWith.ts';
 import { newReplica, openState, partitionWith } from './change.ts';
 import { newCopy } from './copies.ts';
 import type { WriteQuorum } from './decisions/quorum.ts';
@@ -72,7 +71,7 @@ export function alterWriteQuorum(draft: Draft, command: AlterWriteQuorum): Outco
   if (table === undefined) return refused(`Unknown table '${splitName(command.table).table}'`);
   const writeQuorum = quorumFor(draft, command.writeQuorum);
   if (writeQuorum === undefined) return refused('Property write_quorum not valid');
-  putTable(draft, copyWith(table, { writeQuorum }));
+  putTable(draft, { ...table, writeQuorum });
   return done;
 }
 
@@ -89,13 +88,11 @@ export function alterReplicationNum(draft: Draft, command: AlterReplicationNum):
   const partitions = table.partitions.map((partition) =>
     named === undefined || partition.name === named ? partitionWith(partition, { replicationNum }) : partition,
   );
-  putTable(
-    draft,
-    copyWith(table, {
-      replicationNum: named === undefined ? replicationNum : table.replicationNum,
-      partitions,
-    }),
-  );
+  putTable(draft, {
+    ...table,
+    replicationNum: named === undefined ? replicationNum : table.replicationNum,
+    partitions,
+  });
   draft.changes += 1;
   for (const partition of partitions) {
     if (named !== undefined && partition.name !== named) continue;
@@ -113,7 +110,7 @@ export function setAltering(draft: Draft, name: string, altering: boolean): Outc
   if (table === undefined) return refused(`Unknown table '${splitName(name).table}'`);
   if (table.altering === altering)
     return refused(`Table '${table.name}' is${altering ? '' : ' not'} in a schema change`);
-  putTable(draft, copyWith(table, { altering }));
+  putTable(draft, { ...table, altering });
   draft.changes += 1;
   return done;
 }

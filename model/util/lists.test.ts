@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatMap, copyOfMap, countOf, keptOf, updated } from './lists.ts';
 import { pairKey } from './pairKey.ts';
@@ -7,7 +7,7 @@ const isOdd = (value: number): boolean => value % 2 === 1;
 const toOdd = (value: number): number => value | 1;
 const copies = (value: number): number[] => new Array<number>(value).fill(value);
 
-test('each loop gives what the built-in way gives, and an unchanged list is the same one', () => {
+test('each loop gives what the built-in way gives, and an unchanged list is the same one', async () => {
   const law = fc.property(
     fc.array(fc.nat(5), { maxLength: 6 }).map((list) => Object.freeze(list)),
     (list) => {
@@ -20,7 +20,7 @@ test('each loop gives what the built-in way gives, and an unchanged list is the 
       expect([...copyOfMap(new Map(list.entries()))]).toEqual([...list.entries()]);
     },
   );
-  fc.assert(law, { seed: 1 });
+  await fc.assert(law, { seed: 1 });
 });
 
 test('a key of a pair is its text, also after all were forgotten', () => {

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addOrdinal, hasOrdinal, noOrdinals, ordinalsIn, removeOrdinal } from './ordinals.ts';
 
 const ordinal = fc.oneof(fc.nat({ max: 70 }), fc.nat({ max: 40_000 }));
 
 describe('ordinals', () => {
-  it('hold what a set holds, in ascending order', () => {
-    fc.assert(
+  it('hold what a set holds, in ascending order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), ordinal), { maxLength: 200 }), (changes) => {
         const expected = new Set<number>();
         let set = noOrdinals;

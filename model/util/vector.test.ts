@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at, emptyVector, push, set, toArray, type Vector } from './vector.ts';
 
@@ -7,8 +7,8 @@ function vectorOf(values: readonly number[]): Vector<number> {
 }
 
 describe('vector', () => {
-  it('holds what an array holds', () => {
-    fc.assert(
+  it('holds what an array holds', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { size: 'max', maxLength: 3000 }), (values) => {
         const vector = vectorOf(values);
         expect(vector.size).toBe(values.length);

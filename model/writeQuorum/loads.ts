@@ -28,7 +28,6 @@ import { splitName, tableNamed } from '../replication/names.ts';
 import { done, refused } from '../replication/outcomes.ts';
 import type { Backend, LoadTransaction, Replica, Table, Tablet, TabletWrite } from '../replication/state.ts';
 import type { BeginLoad, Load, Outcome } from '../scenario.ts';
-import { copyWith } from '../util/copyWith.ts';
 import { keptOf } from '../util/lists.ts';
 import {
   type Count,
@@ -182,7 +181,7 @@ function giveVersions(draft: Draft, table: Table, begun: LoadTransaction): LoadT
     current = putPartition(draft, current, index, partitionWith(partition, { committedVersion: version }));
     return version;
   });
-  const committed = copyWith(begun, { versions });
+  const committed = { ...begun, versions };
   putLoad(draft, committed);
   return committed;
 }

@@ -40,8 +40,7 @@ interface Described {
 
 /** `start` gives a fresh check for each scenario, which can remember earlier steps. */
 export type Checking<S> =
-  | { readonly check: Check<S>; readonly start?: never }
-  | { readonly start: () => Check<S>; readonly check?: never };
+  { readonly check: Check<S>; readonly start?: never } | { readonly start: () => Check<S>; readonly check?: never };
 
 type SharedDataSuite = 'snapshot' | 'restore' | 'retention';
 

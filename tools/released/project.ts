@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
 const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
-const options = '--ignoreConfig --module nodenext --target es2023 --strict --types node'.split(' ');
+const options = '--ignoreConfig --module nodenext --target es2025 --strict --types node'.split(' ');
 
 /** A user's project in an empty folder, with today's package and a copy of `samples`, a folder of `fixtures/released`. */
 export function projectIn(folder: string, samples: string) {

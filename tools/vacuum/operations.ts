@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type * as Lake from '../../extensions/simulation/wire/messages/lake.ts';
 
 /** The tablets of the one partition that all operations concern. */

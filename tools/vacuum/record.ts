@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
 import { launchOf } from '../../extensions/cluster/local/cluster.ts';
 import { Supervisor } from '../../extensions/cluster/local/supervisor.ts';
 import { plainCluster } from '../../model/plainCluster.ts';
+import { sample } from '../../properties/fastCheck.ts';
 import { sequences } from './operations.ts';
 import { play, type Step } from './play.ts';
 import { RealNode } from './realNode.ts';
@@ -26,9 +26,7 @@ try {
   const recorded: Step[][] = [];
   for (let nth = 1; nth <= PARTITIONS; nth += 1) {
     const arbitrary = sequences(1_000 * nth, nth % 2 === 0, nth > PARTITIONS - 2 ? MANY_LOADS : 0);
-    const operations = fc
-      .sample(arbitrary, { seed: Number(seed) * PARTITIONS + nth, numRuns: 1, unbiased: true })
-      .flat();
+    const operations = sample(arbitrary, { seed: Number(seed) * PARTITIONS + nth, numRuns: 1, unbiased: true }).flat();
     const steps: Step[] = [];
     for await (const step of play(node, operations)) steps.push(step);
     recorded.push(steps);

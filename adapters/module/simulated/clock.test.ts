@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { NoAnswer } from '../../adapter.ts';
@@ -64,7 +64,7 @@ test("a timer of the kit reads the real clock while a call awaits real I/O, and 
   noteYear();
   await simulated(async () => {
     realSetImmediate(onRealClock, noteYear);
-    await readFile(new URL(import.meta.url));
+    while (years.length < 2) await readFile(new URL(import.meta.url));
     noteYear();
   });
   expect(years).toEqual([years[0], years[0], 2024]);
@@ -112,10 +112,22 @@ test('a call that nothing wakes has no answer, with or without other timers', as
   );
 });
 
-test('the clock stands still while a call reads a real file', async () => {
+test('Temporal tells the simulated time', async () => {
+  const told = await simulated(async () => {
+    await new Promise((resolve) => setTimeout(resolve, 5000));
+    return Temporal.Now.instant().toString();
+  });
+  expect(told).toBe('2024-01-01T00:00:05Z');
+});
+
+test.each([
+  ['reads a real file', () => readFile(new URL(import.meta.url))],
+  ['asks for the size of one', () => stat(new URL(import.meta.url))],
+  ['computes a digest', () => crypto.subtle.digest('SHA-256', new Uint8Array(9))],
+])('the clock stands still while a call %s', async (_, work: () => Promise<unknown>) => {
   const tookMs = await simulated(async () => {
     setInterval(() => undefined, 1);
-    await readFile(new URL(import.meta.url));
+    await work();
     return performance.now();
   });
   expect(tookMs).toBe(0);

@@ -6,6 +6,7 @@ import { NoAnswer, TargetError } from '../../adapter.ts';
 import { liftFakesBy, realNow, realSetImmediate, realSetTimeout } from '../../realTime.ts';
 import { elapsedMs, newFakeClock, type Replacement, replace } from './globals.ts';
 import { fullPatience, type Span } from './patience.ts';
+import { RealWork } from './realWork.ts';
 
 /** A timer that the system has set. */
 export interface Timer {
@@ -59,7 +60,7 @@ export class SimulatedClock {
   #fired = 0;
   #immediates = 0;
   #ticksAsked = 0;
-  #realWorkBefore: readonly number[] = [];
+  readonly #realWork = new RealWork();
   #isEnded = false;
 
   static {
@@ -103,10 +104,11 @@ export class SimulatedClock {
   /** Does something with the user's code, for which this is the only clock. All other methods are for use within it. */
   async within<T>(work: () => Promise<T>): Promise<T> {
     await this.#enter();
-    this.#realWorkBefore = realWork();
+    this.#realWork.watch();
     try {
       return await work();
     } finally {
+      this.#realWork.stopWatching();
       this.#leave();
       await eventLoopTurn();
     }
@@ -115,6 +117,7 @@ export class SimulatedClock {
   /** Gives up whatever is still under way. The system's timers never fire again. */
   end(): void {
     this.#isEnded = true;
+    this.#realWork.stopWatching();
     this.#leave();
   }
 
@@ -122,7 +125,7 @@ export class SimulatedClock {
   async settle(): Promise<void> {
     // A callback of `nextTick` runs when no promise has anything left to do, provided that a promise has asked for it.
     await undefined;
-    for (let asked = -1; asked !== this.#ticksAsked; ) {
+    for (let asked = -1; asked !== this.#ticksAsked;) {
       asked = this.#ticksAsked;
       await new Promise((resolve) => realNextTick(resolve));
     }
@@ -207,10 +210,9 @@ export class SimulatedClock {
     if (!this.#isEnded) await this.#enter();
   }
 
-  /** Whether the call had begun real I/O. Simulated time would outrun that, and make a hang or a timeout of it. */
+  /** Waits for real I/O that the call has begun, and says whether there was any. */
   async #awaitRealWork(isWaiting: () => boolean): Promise<boolean> {
-    const hasGrown = (count: number, kind: number): boolean => count > (this.#realWorkBefore[kind] ?? 0);
-    const isBusy = (): boolean => isWaiting() && !this.#isEnded && realWork().some(hasGrown);
+    const isBusy = (): boolean => isWaiting() && !this.#isEnded && this.#realWork.isUnderWay;
     if (!isBusy()) return false;
     const endMs = realNow() + REAL_PATIENCE_MS;
     isAwaitingRealWork = true;
@@ -291,15 +293,6 @@ function drawing(seed: number): () => number {
   // The first numbers of similar seeds are similar.
   generator.jump();
   return () => uniformFloat64(generator);
-}
-
-/** They are counted apart, or a timer of the test runner that ends would hide a request that the system has begun. */
-const kindsOfRealWork = [/Req/, /^Timeout/, /^TCP/, /^Process/];
-
-/** How many of each kind the process waits for. */
-function realWork(): readonly number[] {
-  const active = process.getActiveResourcesInfo();
-  return kindsOfRealWork.map((kind) => active.filter((name) => kind.test(name)).length);
 }
 
 export function eventLoopTurn(): Promise<void> {

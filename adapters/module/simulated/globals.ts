@@ -25,7 +25,8 @@ let areModulesRouted = false;
 export function newFakeClock(): { clock: Clock; replacements: readonly Replacement[] } {
   routeModules();
   // Only an installed clock has the functions of `node:timers/promises`.
-  const clock = FakeTimers.install({ now: EPOCH_MS, toFake: [...setters] });
+  const clock = FakeTimers.install({ now: EPOCH_MS, toFake: [...setters, 'Temporal'] });
+  const temporal: unknown = Reflect.get(globalThis, 'Temporal');
   const promised = setters.map((name): Replacement => [behindPromises, name, timerPromises[name]]);
   const globals = setters.map((name): Replacement => [globalThis, name, globalThis[name]]);
   clock.uninstall();
@@ -38,6 +39,7 @@ export function newFakeClock(): { clock: Clock; replacements: readonly Replaceme
     ...both.map(([, name, fake]): Replacement => [behindTimers, name, fake]),
     ...promised,
     [globalThis, 'Date', clock.Date],
+    [globalThis, 'Temporal', temporal],
     [performance, 'now', () => clock.now - EPOCH_MS],
     [process, 'hrtime', clock.hrtime],
     [AbortSignal, 'timeout', timeoutSignal],

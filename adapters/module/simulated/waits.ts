@@ -20,7 +20,7 @@ export async function passChanges(
   onChange: (shown: WireShown) => void,
 ): Promise<boolean> {
   let gist = gistOf(await look());
-  for (let left = changes; left > 0; ) {
+  for (let left = changes; left > 0;) {
     if ((await clock.fire(untilMs)) === undefined) return false;
     const shown = await look();
     const earlier = gist;

@@ -18,7 +18,7 @@ export async function listPages(
   const { options } = connection;
   const entries: ObjectEntry[] = [];
   const seen = new Set<string>();
-  for (let token: string | undefined; ; ) {
+  for (let token: string | undefined; ;) {
     const page = await pageAt(connection, `${folder}${prefix}`, token);
     if (page.IsTruncated === undefined)
       throw nonsense(options, 'answered a listing without telling whether it goes on');

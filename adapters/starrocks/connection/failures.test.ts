@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import { describe, expect, test } from 'vitest';
 import type { RunningServer } from '../../../extensions/server/serve.ts';
 import { profiles } from '../../../model/profile.ts';
@@ -8,6 +9,8 @@ import { withoutWaiting } from '../../testing/skippingClock.ts';
 import { byteProxy, faultyTarget, strangeListener, withRows } from '../../testing/targets.ts';
 import { connectTo, rows, sessionOnWrong, smallTable, smallTopology } from '../../testing/wrongSessions.ts';
 import { connect } from '../adapter.ts';
+import { parseTarget } from './target.ts';
+import { openWire } from './wire.ts';
 
 const profile = profiles['documented-3.4'];
 
@@ -55,6 +58,19 @@ describe('connecting', () => {
     expect(adapter.target).toBe(url);
     expect(adapter.capabilities.has('choices')).toBe(true);
     await adapter.close();
+  });
+
+  test('to another machine without TLS, a key of the server does not get the password', async () => {
+    const accounts = [{ user: 'kit', password: 'pä$$', plugin: 'caching_sha2_password' }] as const;
+    const { host, port } = await kept(startServer('documented-3.4', { accounts }));
+    const target = {
+      ...parseTarget('mysql://kit@db.example/', 'pä$$', 60_000),
+      dial: () => new Socket().connect(port, host),
+    };
+    await expect(openWire(target)).rejects.toMatchObject({
+      fault: 'refusedLogin',
+      message: expect.stringContaining('add ?ssl-mode=VERIFY_IDENTITY'),
+    });
   });
 
   test('to a server that has no room', async () => {

@@ -40,6 +40,11 @@ function securityAdvice(
 ): { fault: TargetFault; text: string } | undefined {
   if (insecureTransport.includes(errno))
     return { fault: 'refusedLogin', text: 'accepts only TLS; add ?ssl-mode=VERIFY_IDENTITY or REQUIRED to the target' };
+  if (code === 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED') {
+    const text =
+      'asks for the password itself (caching_sha2_password); add ?ssl-mode=VERIFY_IDENTITY or REQUIRED to the target';
+    return { fault: 'refusedLogin', text };
+  }
   if (code === 'HANDSHAKE_NO_SSL_SUPPORT')
     return { fault: 'refusedLogin', text: 'offers no TLS; switch it on there, or leave out ssl-mode and ssl-ca' };
   if (code === 'HANDSHAKE_SSL_ERROR') {

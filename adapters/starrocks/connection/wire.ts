@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { isIP, connect as openSocket, Socket } from 'node:net';
 import mysql, { type Connection, type ConnectionOptions, type QueryError } from 'mysql2';
 import { TargetError } from '../../adapter.ts';
+import { isLoopback } from '../../loopback.ts';
 import { connectFailure, lostWire, slowAnswer, unreadable } from './failures.ts';
 import { createRowGauge, type OddRow, type RowGauge } from './rowWidths.ts';
 import type { Target } from './target.ts';
@@ -101,7 +102,12 @@ function createLine(target: Target, security: ConnectionOptions, socket: Socket)
 }
 
 function securityOf({ host, tls, sendsCleartext }: Target): ConnectionOptions {
-  const login = { enableCleartextPlugin: sendsCleartext === true };
+  const mayShowPassword = sendsCleartext === true;
+  // Without TLS, whoever is on the way could send a key of their own, and read the password that it seals.
+  const login = {
+    enableCleartextPlugin: mayShowPassword,
+    allowPublicKeyRetrieval: mayShowPassword || isLoopback(host),
+  };
   if (tls === undefined) return login;
   const { mode, caFile, namedHost } = tls;
   const trusted = caFile === undefined ? {} : { ca: certificatesIn(caFile) };
@@ -192,8 +198,14 @@ function answerTo(connection: Connection, target: Target, sql: string): Promise<
 }
 
 /** Everything stays the text that it came as. StarRocks labels its UTF-8 as utf8mb3, for which the library has a slow decoder. */
-function typeCast(field: { string(encoding?: string): string | null }): string | null {
-  return field.string('utf8');
+export function typeCast(field: { string(encoding?: string): string | null }): string | null {
+  try {
+    return field.string('utf8');
+  } catch (error) {
+    // The gauge knows what such a row really holds, and `withOddRows` judges it.
+    if (error instanceof Error && 'code' in error && error.code === 'PROTOCOL_PACKET_OVERRUN') return null;
+    throw error;
+  }
 }
 
 function readAnswer(sql: string, rows: unknown, fields: unknown): Answer {

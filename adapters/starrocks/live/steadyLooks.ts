@@ -87,7 +87,7 @@ export class SteadyLooks {
   async #confirmed(first: SqlLook): Promise<SqlLook> {
     const endMs = this.#now() + UNREST_MS;
     // Pauses must not grow: the further apart two glances are, the likelier a round falls between them.
-    for (let before = first; this.#now() < endMs; ) {
+    for (let before = first; this.#now() < endMs;) {
       await this.#views.readCostly();
       const after = await this.#views.glance();
       const look = agreed(before, after);

@@ -1,5 +1,5 @@
 /** The smallest target with its own kind of case: `toy:N` is a store that loses every number from N upwards. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fixtureFormat } from '../../../fixtures/caseFixture.ts';
 import { count, listOf } from '../../../model/util/schema.ts';
 import type { CaseKind } from '../../../reports/cases/kind.ts';

@@ -63,7 +63,7 @@ export class Pausing {
     if (!this.#adapter.capabilities.has('pause')) return;
     const chance = chanceFor(this.#seed, 'pause', run);
     const attempts = this.#cycles.after(scenario, incidents, chance);
-    for (let next = attempts.next(); !next.done; ) next = attempts.next(await play(next.value, 'cycle'));
+    for (let next = attempts.next(); !next.done;) next = attempts.next(await play(next.value, 'cycle'));
     if (reached === undefined) return;
     const isRandom = this.#adapter.stepping?.drawsPauses === true;
     this.#races.add(scenario, this.#trails, this.#focus, chance);

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { type Adapter, type Capability, ownTableKinds } from '../../../adapters/adapter.ts';
 import { plainCluster, plainDisk } from '../../../model/plainCluster.ts';
 import type { DiskSpec, Scenario, Topology } from '../../../model/scenario.ts';

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Scenario, Topology } from '../../../model/scenario.ts';
 import type { Property } from '../../../properties/questions/index.ts';
 import type { Follow } from '../../running/execute.ts';

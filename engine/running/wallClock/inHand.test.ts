@@ -39,7 +39,7 @@ async function failuresIn(...looks: readonly Observation[]): Promise<readonly st
     properties.filter(({ id }) => id === 'SC-1' || id === 'SC-7'),
     profile,
   );
-  for (let before = await session.observe(); left.length > 0; ) {
+  for (let before = await session.observe(); left.length > 0;) {
     const seen = await session.observe();
     judge.pass(before, seen);
     before = seen;

@@ -124,7 +124,7 @@ function isEven({ seen }: Attempt, gap: number): boolean {
 function* followMoves(attempt: Attempt, note: () => void): Script {
   const { profile, isRealTime } = attempt;
   const most = 2 * Cluster.allTablets(attempt.seen).length;
-  for (let count = 0; count < movesIn(attempt).length && count < most && !isEven(attempt, 1); ) {
+  for (let count = 0; count < movesIn(attempt).length && count < most && !isEven(attempt, 1);) {
     count = movesIn(attempt).length;
     const hasNews = (): boolean => {
       note();

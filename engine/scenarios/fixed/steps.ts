@@ -34,7 +34,7 @@ export function* ifSupported(attempt: Attempt, ...commands: readonly Command[]):
  * @param longestMs the longest time between two observations.
  */
 export function* waitFor(isSo: () => boolean, limitMs: number, longestMs = limitMs): Script<boolean> {
-  for (let waitedMs = 0; !isSo(); ) {
+  for (let waitedMs = 0; !isSo();) {
     if (waitedMs > limitMs) return false;
     const ms = 1000 * Math.max(1, Math.floor(Math.min(BACKOFF * waitedMs, longestMs, limitMs - waitedMs) / 1000));
     yield wait(ms);

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { Abilities, Incident } from '../../../adapters/adapter.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { grouped } from '../../../model/util/lists.ts';

@@ -5,7 +5,7 @@
  * as dropping the table on which that thread works. There are far more races than time, so they are ranked.
  */
 
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { type Abilities, carriesOut, type Trail } from '../../../adapters/adapter.ts';
 import type { Pause } from '../../../model/commands/pause.ts';
 import { heal, settle, wait } from '../../../model/commands/script.ts';

@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allCapabilities, commandKinds } from '../../../adapters/adapter.ts';
 import { sampled } from '../../../adapters/testing/effort.ts';
@@ -8,6 +7,7 @@ import type { CommandKind, Outcome, Scenario } from '../../../model/scenario.ts'
 import { referenceSnapshotRules } from '../../../model/snapshot/rules.ts';
 import type { SharedDataState } from '../../../model/snapshot/state.ts';
 import { initialSharedDataState, sharedDataStep } from '../../../model/snapshot/step.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { ScenarioArbitrary } from '../../shrinking/arbitrary.ts';
 
 const profileNames: readonly ProfileName[] = ['documented-3.4', 'starrocks-main'];
@@ -15,7 +15,7 @@ const capabilities = new Set(allCapabilities);
 
 function drawn(suite: string, name: ProfileName, seed: number, numRuns: number): readonly Scenario[] {
   const profile = profiles[name];
-  return fc.sample(new ScenarioArbitrary({ profile, suite, length: 120, capabilities }), { seed, numRuns });
+  return sample(new ScenarioArbitrary({ profile, suite, length: 120, capabilities }), { seed, numRuns });
 }
 
 /** Replays a scenario from its commands and decisions alone. */

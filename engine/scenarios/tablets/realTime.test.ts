@@ -1,8 +1,8 @@
-import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allCapabilities } from '../../../adapters/adapter.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { ScenarioArbitrary } from '../../shrinking/arbitrary.ts';
 
 const profile = profiles['starrocks-main'];
@@ -11,7 +11,7 @@ const capabilities = new Set(allCapabilities.filter((capability) => capability !
 
 test('scenarios for a system that runs happen on its cluster, wait for nothing long, and end with a look at every replica', () => {
   const options = { profile, suite: 'replication', length: 20, capabilities, topology };
-  const drawn = fc.sample(new ScenarioArbitrary(options), { seed: 1, numRuns: 30 });
+  const drawn = sample(new ScenarioArbitrary(options), { seed: 1, numRuns: 30 });
   expect(drawn.every((scenario) => scenario.topology === topology)).toBe(true);
   const settled = drawn.filter(({ commands }) => commands.at(-1)?.do === 'readReplica');
   expect(settled.length).toBeGreaterThan(5);

@@ -63,7 +63,7 @@ export function follow<State, Result extends { readonly state: State }>(
     },
   };
   let rest = plan;
-  for (let refused = 0; commands.length < plan.length && refused < MOST_REFUSED && !isOver(course.state); ) {
+  for (let refused = 0; commands.length < plan.length && refused < MOST_REFUSED && !isOver(course.state);) {
     const at = commands.length;
     const command = drawCommand(rest, course.state, random, at + 1);
     if (command === undefined) break;

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TargetError } from '../../../adapters/adapter.ts';
 import type { CaseOptions, CasePlace } from './context.ts';

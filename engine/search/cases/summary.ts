@@ -226,8 +226,10 @@ export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly
 export function sumTotals(one: Totals | undefined, other: Totals): Totals {
   if (one === undefined) return other;
   return {
+    // biome-ignore-start lint/complexity/useMathMinMax: these times are text.
     began: one.began < other.began ? one.began : other.began,
     ended: one.ended > other.ended ? one.ended : other.ended,
+    // biome-ignore-end lint/complexity/useMathMinMax: these times are text.
     scenarios: one.scenarios + other.scenarios,
     attempted: one.attempted + other.attempted,
     acknowledged: one.acknowledged + other.acknowledged,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { testScenario } from '../../testing/index.ts';
+import { runDetailsOf } from '../../testing/runDetails.ts';
 import { ScenarioArbitrary } from '../arbitrary.ts';
 import { Position } from './positions.ts';
 import { shrinking } from './shrink.ts';
@@ -36,7 +37,7 @@ function shrunkOneByOne(): { readonly best: Scenario; readonly tried: number } {
 
 test('looking ahead changes nothing of what is found', { tags: 'long' }, () => {
   let best = new Position(scenario);
-  for (let better: Position | undefined = best; better !== undefined; ) {
+  for (let better: Position | undefined = best; better !== undefined;) {
     best = better;
     const candidates: Generator<Position> = best.candidates();
     better = undefined;
@@ -50,16 +51,15 @@ test('looking ahead changes nothing of what is found', { tags: 'long' }, () => {
   expect(best.scenario).toEqual(shrunkOneByOne().best);
 });
 
-test('fast-check tries what a campaign tries, and replays it by its path', { tags: 'long' }, () => {
+test('fast-check tries what a campaign tries, and replays it by its path', { tags: 'long' }, async () => {
   const options = { profile: profiles['documented-3.4'], suite: 'replication', length: 1, capabilities: new Set([]) };
   let tried = -1;
   const property = fc.property(new ScenarioArbitrary({ ...options, keepsSense: true }, () => scenario), (each) => {
     tried += 1;
     return !fails(each);
   });
-  const { counterexample, counterexamplePath, seed } = fc.check(property);
+  const { counterexample, counterexamplePath, seed } = await runDetailsOf(property);
   expect({ best: counterexample?.[0], tried }).toEqual(shrunkOneByOne());
-  expect(fc.check(property, { seed, path: counterexamplePath ?? '', endOnFailure: true }).counterexample).toEqual(
-    counterexample,
-  );
+  const replayed = await runDetailsOf(property, { seed, path: counterexamplePath ?? '', endOnFailure: true });
+  expect(replayed.counterexample).toEqual(counterexample);
 });

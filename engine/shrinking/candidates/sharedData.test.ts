@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { commandKinds } from '../../../adapters/adapter.ts';
 import { memoryAdapter } from '../../../adapters/memory.ts';
@@ -7,6 +6,7 @@ import { simplerCommands } from '../../../model/commands/definitions.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
 import { propertiesOf } from '../../../properties/catalog.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import { without } from '../../scenarios/edits.ts';
@@ -136,7 +136,7 @@ describe('repair', () => {
 
 describe('canonical names', () => {
   it('change nothing about how commands end', { tags: 'long' }, () => {
-    for (const drawn of fc.sample(everything, { seed: 1, numRuns: 10 })) {
+    for (const drawn of sample(everything, { seed: 1, numRuns: 10 })) {
       const canonical = renamed(drawn);
       expect(outcomes(canonical)).toEqual(outcomes(drawn));
       expect(renamed(canonical)).toEqual(canonical);
@@ -218,7 +218,7 @@ describe('simpler commands', () => {
   });
 
   it('always end', { tags: 'long' }, () => {
-    for (const drawn of fc.sample(everything, { seed: 2, numRuns: 30 })) {
+    for (const drawn of sample(everything, { seed: 2, numRuns: 30 })) {
       for (const command of drawn.commands) {
         let steps = 0;
         let last: Command | undefined = command;

@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { memoryAdapter } from '../../../adapters/memory.ts';
 import { mutantNamed } from '../../../adapters/mutants/catalog.ts';
@@ -7,6 +6,7 @@ import { plainDisk } from '../../../model/plainCluster.ts';
 import { profiles } from '../../../model/profile.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { properties } from '../../../properties/catalog.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { newJudge } from '../../running/checker/judge.ts';
 import { runSync } from '../../running/execute.ts';
 import type { ScenarioFinding } from '../../running/findings.ts';
@@ -179,7 +179,7 @@ describe('simpler commands', () => {
   });
 
   it('always end', { tags: 'long' }, () => {
-    for (const drawn of fc.sample(everything, { seed: 1, numRuns: 10 })) {
+    for (const drawn of sample(everything, { seed: 1, numRuns: 10 })) {
       for (const command of drawn.commands) expect(stepsToSimplest(command)).toBeLessThan(200);
     }
   });

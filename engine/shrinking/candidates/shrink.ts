@@ -89,7 +89,7 @@ function* searched(failing: Scenario, tried: Set<string>): Shrinking {
 function* dropChunks(failing: Scenario, meaning: Meaning, tried: Set<string>): Shrinking {
   let best = failing;
   for (let size = Math.ceil(best.commands.length / 2); size >= 1; size = Math.floor(size / 2)) {
-    for (let end = best.commands.length; end > 0; ) {
+    for (let end = best.commands.length; end > 0;) {
       const candidate = repaired(without(best, placesFrom(Math.max(0, end - size), end)), meaning);
       if (yield* fails(candidate, tried)) best = candidate;
       end = Math.min(end - size, best.commands.length);

@@ -1,4 +1,5 @@
 import { type ContainerRuntimeClient, GenericContainer, RandomPortGenerator } from 'testcontainers';
+import { isLoopback } from '../../../adapters/loopback.ts';
 import { launch, noWait } from '../../host/containers/launch.ts';
 import type { ContainerDefinition } from './definition.ts';
 import type { ClusterNetwork } from './network.ts';
@@ -103,8 +104,4 @@ function onLoopback(bindings: unknown): unknown {
   return Object.fromEntries(
     ports.map(([port, places]) => [port, places.map((place) => ({ ...place, HostIp: '127.0.0.1' }))]),
   );
-}
-
-function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || host.startsWith('127.');
 }

@@ -1,5 +1,5 @@
+import { availableParallelism } from 'node:os';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
-import { usableCores } from '../../../adapters/cores.ts';
 import { counting } from '../../../adapters/starrocks/live/homes.ts';
 import { Logs } from '../../simulation/launching/logs.ts';
 import { withSpares } from '../../simulation/launching/spares.ts';
@@ -35,7 +35,7 @@ export async function startForSearch(plan: SearchPlan, given: SearchOptions): Pr
   const both = { frontends: plan.frontends + 1, backends: 2 * plan.topology.backends.length };
   // Scenarios with faults of disks run one at a time, and are checked by the core promises alone.
   const isPlain = plan.hasDiskFaults !== true;
-  const count = Number(isPlain && usableCores() >= 2 && hasMemoryFor(both));
+  const count = Number(isPlain && availableParallelism() >= 2 && hasMemoryFor(both));
   const laws = isPlain ? startLaws(launchOf({ ...plan, tell: undefined }), plan.tell) : undefined;
   const first = await startOne(plan, options, 1).catch(async (error: unknown) => {
     await (await laws)?.close();

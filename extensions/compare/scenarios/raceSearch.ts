@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { type ChangedMethod, carriesOut, type Hits } from '../../../adapters/adapter.ts';
 import { findingKey } from '../../../engine/index.ts';
 import { failureOf } from '../../../engine/running/checker/incidents.ts';

@@ -47,8 +47,8 @@ describe('the encoder of a record', () => {
     },
   );
 
-  it('takes any field name', () => {
-    fc.assert(
+  it('takes any field name', async () => {
+    await fc.assert(
       fc.property(fc.string(), (name) => {
         const encode = record<object, Clock>({});
         return hash(encode, { [`"${name}`]: 1 }) !== hash(encode, { [`"${name}`]: 2 });

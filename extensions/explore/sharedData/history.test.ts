@@ -14,10 +14,10 @@ describe('stories that branch', () => {
   it.each(sharedDataScopes)(
     "tell in '$name' what one story tells, and are never changed",
     { tags: 'long' },
-    (scope) => {
+    async (scope) => {
       const { prologue = [], commandGroups, topology } = scope;
       const allowed = commandGroups.flatMap(({ commands }) => commands);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 25 }), (commands) => {
           const plain = newStory();
           let story: Story = newStory();

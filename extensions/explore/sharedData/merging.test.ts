@@ -45,14 +45,14 @@ describe('states with one key', () => {
   it.each([
     ...sharedDataScopes.map((scope) => ({ scope, name: scope.name, behaviour: documented })),
     ...sharedDataScopes.map((scope) => ({ scope, name: scope.name, behaviour: main })),
-  ])('go on alike in $name', { tags: 'long' }, ({ scope, behaviour }) => {
+  ])('go on alike in $name', { tags: 'long' }, async ({ scope, behaviour }) => {
     const { start, step, keyText } = walker(scope, behaviour);
     const allowed = allowedIn(scope);
     const { prologue = [] } = scope;
     const known = new Map<string, Reached>();
     let met = 0;
     const move = fc.tuple(fc.constantFrom(...allowed), fc.nat(4));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(move, { minLength: 5, maxLength: 30 }), (moves) => {
         let reached = start;
         for (const [command, choice] of [...prologue.map((each) => [each, 0] as const), ...moves]) {

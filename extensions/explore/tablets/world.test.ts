@@ -63,12 +63,12 @@ it('takes a refused load for a change when later loads avoid its backend', () =>
 });
 
 describe('what a client sees', () => {
-  it.each(scopes)("follows from the state in '$name'", (scope) => {
+  it.each(scopes)("follows from the state in '$name'", async (scope) => {
     const start = initialState(profile, scope.topology);
     const shown = firstLook(start);
     const allowed = scope.commandGroups.flatMap(({ commands }) => commands);
     const commands = fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(commands, (run) => {
         let [state, look] = [start, shown];
         for (const command of run) {

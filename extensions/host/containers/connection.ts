@@ -53,7 +53,7 @@ export function localAddressOf({ modem }: Docker): string {
  */
 export async function openRuntime(): Promise<ContainerRuntimeClient> {
   const { getContainerRuntimeClient } = await optionalLibrary(
-    'testcontainers@11',
+    'testcontainers',
     async () => await import('testcontainers'),
   )
     .load()

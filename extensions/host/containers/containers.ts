@@ -12,7 +12,7 @@ async function openTestcontainers(): Promise<ContainerEngine> {
     return await (await import('./testcontainers.ts')).openEngine();
   } catch (cause) {
     if (codeOf(cause) !== 'ERR_MODULE_NOT_FOUND') throw cause;
-    throw new Error('Containers needs the package testcontainers: npm install testcontainers@11', { cause });
+    throw new Error('Containers needs the package testcontainers: npm install testcontainers', { cause });
   }
 }
 

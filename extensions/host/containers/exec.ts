@@ -19,7 +19,7 @@ export interface Execution {
 /** The engine puts eight bytes before each piece: which stream it is of, and its length. */
 export function outputText(output: Buffer): string {
   const pieces: Buffer[] = [];
-  for (let at = 0; at + 8 <= output.length; ) {
+  for (let at = 0; at + 8 <= output.length;) {
     const end = at + 8 + output.readUInt32BE(at + 4);
     pieces.push(output.subarray(at + 8, end));
     at = end;

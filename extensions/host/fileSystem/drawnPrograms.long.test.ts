@@ -5,10 +5,11 @@
 import { execFileSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { effort, testSeed } from '../../../adapters/testing/effort.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { canMount, contentsOf, mountingEnv, recordingOf, sketchOf } from '../testing/recordings.ts';
 import { fileSystemsOf } from './explanation.ts';
 import { isMetadata } from './journal.ts';
@@ -37,7 +38,7 @@ const writingBack = fc.tuple(fc.constant('back'), file, fc.nat(2));
 /** Each program changes a name and ends with a sync, since the rule about the journal is the subtlest. */
 function drawn(step: fc.Arbitrary<readonly unknown[]>, count: number): readonly (readonly string[])[] {
   const steps = fc.array(step, { maxLength: 4 });
-  const programs = fc.sample(fc.tuple(steps, naming, steps, syncing), { seed: testSeed, numRuns: count * effort });
+  const programs = sample(fc.tuple(steps, naming, steps, syncing), { seed: testSeed, numRuns: count * effort });
   return programs.map(([first, name, then, sync]) => [...first, name, ...then, sync].map((words) => words.join(' ')));
 }
 
@@ -116,7 +117,7 @@ describe.each(['ext4', 'XFS'])('%s', (name) => {
         { weight: 3, arbitrary: appending.map(([bytes, letter]) => `append a ${bytes} ${letter}`) },
         { weight: 1, arbitrary: fc.constantFrom('sync a', 'fdatasync a') },
       );
-      const drawnSteps = fc.sample(fc.array(step, { minLength: 2, maxLength: 7 }), {
+      const drawnSteps = sample(fc.array(step, { minLength: 2, maxLength: 7 }), {
         seed: testSeed,
         numRuns: 40 * effort,
       });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testSeed } from '../../../adapters/testing/effort.ts';
 import { eachFormFirst } from '../../../model/util/sampling.ts';
@@ -114,7 +114,7 @@ describe('the enumeration', () => {
     return parts.join();
   }
 
-  test('has each set of surviving changes once, at its last moment', () => {
+  test('has each set of surviving changes once, at its last moment', async () => {
     const property = fc.property(models, (model) => {
       const states = crashStates(model);
       const lastMoments = new Map(states.all.map((state) => [survivorsOf(model, state), state]));
@@ -127,7 +127,7 @@ describe('the enumeration', () => {
           expect(listed?.untilMs).toBeGreaterThanOrEqual(endedMs);
         }
     });
-    fc.assert(property, { seed: testSeed, numRuns: 100 });
+    await fc.assert(property, { seed: testSeed, numRuns: 100 });
   });
 
   test('tries one point of each form before a second of any, and the last of a form first', () => {

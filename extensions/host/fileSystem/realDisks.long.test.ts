@@ -9,11 +9,12 @@ import { execFileSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { quote } from 'shell-quote';
 import { describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { effort, testSeed } from '../../../adapters/testing/effort.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import { canMount, mountingEnv, sketchOf } from '../testing/recordings.ts';
 import { fileSystemsOf } from './explanation.ts';
 import {
@@ -152,7 +153,7 @@ describe.each(['ext4', 'XFS', 'btrfs'])('%s', (name) => {
       fc.tuple(fc.constantFrom('sync', 'sync --data'), file).map((words) => words.join(' ')),
       file.map((each) => `xfs_io -s -c "pwrite -q -S 115 0 4096" ${each}`),
     );
-    const runs = fc.sample(fc.array(step, { minLength: 3, maxLength: 6 }), { seed: testSeed, numRuns: 8 * effort });
+    const runs = sample(fc.array(step, { minLength: 3, maxLength: 6 }), { seed: testSeed, numRuns: 8 * effort });
     const cases = runs.map((steps) => ({ setup: 'put a o 0; put b o 0', run: steps.join('; ') }));
     for (const { model, kept } of powerLoss(kind, cases, false)) {
       const after = model.recording.operations.length;

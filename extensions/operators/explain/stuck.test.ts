@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { effort } from '../../../adapters/testing/effort.ts';
+import { effort, testSeed } from '../../../adapters/testing/effort.ts';
 import { plainDisk } from '../../../model/plainCluster.ts';
 import { type ProfileName, profiles } from '../../../model/profile.ts';
 import type { State } from '../../../model/replication/state.ts';
@@ -8,6 +8,7 @@ import { initialState } from '../../../model/replication/step.ts';
 import type { Command, DiskSpec } from '../../../model/scenario.ts';
 import { testCluster } from '../../../model/snapshot/testing/cluster.ts';
 import { memoizedByValue } from '../../../model/util/memo.ts';
+import { sample } from '../../../properties/fastCheck.ts';
 import type { Explanation } from './explain.ts';
 import type { Cause } from './problem.ts';
 import { distortions, offencesOf, trialOfTexts, truthAt } from './testing/distortions.ts';
@@ -17,9 +18,11 @@ import { unwellIn, withUnwellTablets } from './testing/stuck.ts';
 import { subjects, tallyOf } from './testing/subjects.ts';
 import { trialOf } from './testing/trial.ts';
 
+const sampling = (numRuns: number) => ({ seed: testSeed, numRuns });
+
 describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
   const numRuns = 25 * effort;
-  const drawn = memoizedByValue((name: string) => subjects[name]?.({ numRuns }) ?? expect.unreachable());
+  const drawn = memoizedByValue((name: string) => subjects[name]?.(sampling(numRuns)) ?? expect.unreachable());
 
   test.each(Object.keys(subjects))('no cause of %s is wrong, and every remedy ends its problem', async (name) => {
     const { stuck, wrongCauses, vainRemedies, triedRemedies } = tallyOf(await drawn(name));
@@ -33,14 +36,14 @@ describe('of the reference after drawn misfortunes', { tags: 'long' }, () => {
   });
 
   test.each(Object.entries(distortions))('with %s nothing is said that is wrong or harmful', (_name, texts) => {
-    const { named, offences } = trialOfTexts(fc.sample(texts, numRuns));
+    const { named, offences } = trialOfTexts(sample(texts, sampling(numRuns)));
     expect(offences).toEqual([]);
     expect(named).toBeGreaterThan(0);
   });
 
   test('a part of its views is never called healthy, and names no wrong cause without saying what that rests on', () => {
-    const states = fc.sample(withUnwellTablets, 2 * numRuns).filter((state) => unwellIn(state).length > 0);
-    const parts = fc.sample(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), states.length);
+    const states = sample(withUnwellTablets, sampling(2 * numRuns)).filter((state) => unwellIn(state).length > 0);
+    const parts = sample(fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }), sampling(states.length));
     states.forEach((state, nth) => {
       const statements = allStatements(state).filter(
         (sql, at) => sql === "SHOW PROC '/statistic'" || /partitions_meta/.test(sql) || parts[nth]?.[at],
@@ -207,6 +210,6 @@ test.each(bothKinds)('snapshots of %s are healthy, fail while the store does, an
 });
 
 test('the tablet of an error does not get its number of replicas from another table', { tags: 'long' }, () => {
-  const texts = fc.sample(distortions['wrapped errors'] ?? expect.unreachable(), { seed: 71129, numRuns: 30 });
+  const texts = sample(distortions['wrapped errors'] ?? expect.unreachable(), { seed: 71129, numRuns: 30 });
   expect(trialOfTexts(texts.slice(-1)).offences).toEqual([]);
 });

@@ -47,7 +47,7 @@ function fieldIn(text: string): { readonly name: string; readonly value: string 
 
 function namesFrom(lines: readonly Line[], at: number): readonly string[] {
   const names = new Set<string>();
-  for (let field = fieldIn(textAt(lines, at)); field !== undefined && names.size < MOST_LINES; ) {
+  for (let field = fieldIn(textAt(lines, at)); field !== undefined && names.size < MOST_LINES;) {
     if (names.has(field.name)) break;
     names.add(field.name);
     field = fieldIn(textAt(lines, at + names.size));

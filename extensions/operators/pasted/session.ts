@@ -59,7 +59,7 @@ function sessionIn(lines: readonly Line[], mayBeCut: boolean, mayAnswer: MayAnsw
   const typedLines: number[] = [];
   const waiting = new Waiting(answers, remarks, mayAnswer);
   const numberAt = (at: number): number => lines[at]?.number ?? 0;
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const printed = printedAt(lines, at);
     const typed =
       printed === undefined ? typedAt(lines, at, (next) => printedAt(lines, next) !== undefined) : undefined;

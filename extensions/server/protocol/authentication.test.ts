@@ -39,7 +39,8 @@ async function logIn<T>(
   use: (connection: Connection) => Promise<T>,
   more: ConnectionOptions = {},
 ) {
-  const connection = await createConnection({ host: server.host, port: server.port, user, password, ...more });
+  const { host, port } = server;
+  const connection = await createConnection({ host, port, user, password, allowPublicKeyRetrieval: true, ...more });
   connection.on('error', () => {});
   try {
     return await use(connection);

@@ -61,6 +61,8 @@ function answer(sql: string, params: readonly Param[]): Reply {
       return { kind: 'rows', columns: [{ name: 'a', type: 'string' }], rows: [['x'.repeat(LARGE_BYTES)], ['end']] };
     case 'FAIL':
       return { kind: 'error', errno: 1062, sqlState: '23000', message: "Duplicate entry 'ü'" };
+    case 'SELECT @@character_set_client':
+      return { kind: 'rows', columns: [{ name: 'a', type: 'string' }], rows: [['utf8mb4']] };
     case 'DIE':
       return { kind: 'disconnect' };
     default:
@@ -108,6 +110,7 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
         database: 'db1',
         supportBigNumbers: true,
         dateStrings: true,
+        allowPublicKeyRetrieval: true,
       };
       if (secure) options.ssl = { rejectUnauthorized: false };
     });
@@ -265,7 +268,7 @@ function typedRows(): Record<string, unknown>[] {
       d: 1.5,
       s: 'ünï 😀',
       n: null,
-      at: '2024-01-02 03:04:05',
+      at: '2024-01-02 03:04:05.000000',
       day: '2024-01-02 00:00:00',
       empty: '',
     },

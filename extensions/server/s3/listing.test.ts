@@ -25,7 +25,7 @@ const keysOf = ({ Contents = [] }: { Contents?: readonly { Key?: string | undefi
 describe('ListObjectsV2', () => {
   test('goes through pages', async () => {
     const pages: (string | undefined)[][] = [];
-    for (let more: object | undefined = {}; more && pages.length < 10; ) {
+    for (let more: object | undefined = {}; more && pages.length < 10;) {
       const page: Awaited<ReturnType<typeof list>> = await list({ Prefix: 'pg/', MaxKeys: 10, ...more });
       pages.push(keysOf(page));
       expect(page.KeyCount).toBe(pages.at(-1)?.length);
@@ -46,7 +46,7 @@ describe('ListObjectsV2', () => {
 
   test('tells every folder once, over pages of one line', async () => {
     const lines: (string | undefined)[] = [];
-    for (let more: object | undefined = {}; more && lines.length < 10; ) {
+    for (let more: object | undefined = {}; more && lines.length < 10;) {
       const page: Awaited<ReturnType<typeof list>> = await list({ Prefix: 'dl/', Delimiter: '/', MaxKeys: 1, ...more });
       lines.push(...(page.CommonPrefixes ?? []).map(({ Prefix }) => Prefix), ...keysOf(page));
       more = page.NextContinuationToken ? { ContinuationToken: page.NextContinuationToken } : undefined;
@@ -107,19 +107,19 @@ describe('DeleteObjects', () => {
 describe('pages', () => {
   test('together are what a walk over all keys finds, whatever the size, the prefix and the delimiter', {
     tags: 'long',
-  }, () => {
+  }, async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\u{1f600}', '\uff21'), minLength: 1, maxLength: 5 });
     const query = fc.record({
       prefix: fc.constantFrom('', 'a', 'a/', '/'),
       delimiter: fc.constantFrom('', '/', 'b'),
       maxKeys: fc.integer({ min: 1, max: 4 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(key, { maxLength: 12 }), query, (keys, { prefix, delimiter, maxKeys }) => {
         const shelf = createShelf();
         for (const each of keys) shelf.put(each, plainObject(Buffer.from('x')));
         const found: string[] = [];
-        for (let after: string | undefined = ''; after !== undefined; ) {
+        for (let after: string | undefined = ''; after !== undefined;) {
           const page = pageOf(shelf, { prefix, delimiter, after, maxKeys });
           expect(page.lines.length).toBeLessThanOrEqual(maxKeys);
           found.push(...page.lines.map((line) => (line.kind === 'object' ? line.key : line.prefix)));

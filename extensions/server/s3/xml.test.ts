@@ -19,11 +19,11 @@ describe('documents', () => {
     );
   });
 
-  test('are read as they were written, whatever the text', () => {
+  test('are read as they were written, whatever the text', async () => {
     const text = fc.string({
       unit: fc.constantFrom(...'<&>"\'\r\n\t ;#x', '\u0001', '\u0085', 'é', '日', '\u{1f600}', '\ufffd'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (first, second) => {
         const root = read(xmlDocument(element('R', [element('A', first), element('B', second)])));
         expect([childText(root, 'A'), childText(root, 'B')]).toEqual([first, second]);

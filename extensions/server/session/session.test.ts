@@ -74,11 +74,11 @@ describe('a login', () => {
   test.each(['mysql_native_password', 'caching_sha2_password'] as const)('with %s', async (plugin) => {
     const accounts = [{ user: 'kit', password: 'secret', plugin }];
     const server = await startServer('documented-3.4', { accounts });
-    const { host, port } = server;
-    const connection = await mysql.createConnection({ host, port, user: 'kit', password: 'secret' });
+    const place = { host: server.host, port: server.port, allowPublicKeyRetrieval: true };
+    const connection = await mysql.createConnection({ ...place, user: 'kit', password: 'secret' });
     expect((await connection.query('SELECT CURRENT_USER() AS me'))[0]).toEqual([{ me: "'kit'@'%'" }]);
     connection.destroy();
-    await expect(mysql.createConnection({ host, port, user: 'root' })).rejects.toMatchObject({ errno: 1045 });
+    await expect(mysql.createConnection({ ...place, user: 'root' })).rejects.toMatchObject({ errno: 1045 });
     await server.close();
   });
 });

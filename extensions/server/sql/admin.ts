@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import type { NodeRole } from '../../../model/snapshot/commands.ts';
 import type { SnapshotInterval } from '../../../model/snapshot/interval.ts';
 import type { NodeStatement, SnapshotStatement } from './clusterStatement.ts';
@@ -30,7 +30,7 @@ export abstract class AdminRules extends SessionRules {
 
   private readonly showReplica: ParserMethod<[], AdminStatement> = this.rule('showReplica', () => {
     this.CONSUME(K.REPLICA);
-    return this.OR<AdminStatement>([
+    return this.OR<IOrAlt<AdminStatement>[]>([
       { ALT: () => this.SUBRULE(this.replicaStatus) },
       { ALT: () => this.SUBRULE(this.replicaDistribution) },
     ]);
@@ -51,7 +51,7 @@ export abstract class AdminRules extends SessionRules {
 
   private readonly adminShow: ParserMethod<[], AdminStatement | SnapshotStatement> = this.rule('adminShow', () => {
     this.CONSUME(K.SHOW);
-    return this.OR<AdminStatement | SnapshotStatement>([
+    return this.OR<IOrAlt<AdminStatement | SnapshotStatement>[]>([
       { ALT: () => this.SUBRULE(this.showSnapshotStatus) },
       { ALT: () => this.SUBRULE(this.showReplica) },
       { ALT: () => this.SUBRULE(this.showConfig) },
@@ -71,7 +71,7 @@ export abstract class AdminRules extends SessionRules {
   /** S02, S07, S17. */
   private readonly setSnapshots: ParserMethod<[], SnapshotStatement> = this.rule('setSnapshots', () => {
     this.phrase(0, K.AUTOMATED, K.CLUSTER, K.SNAPSHOT);
-    return this.OR<SnapshotStatement>([
+    return this.OR<IOrAlt<SnapshotStatement>[]>([
       { ALT: () => this.SUBRULE(this.snapshotsOn) },
       { ALT: () => this.standsFor(0, K.OFF, { kind: 'snapshotsOff' }) },
     ]);
@@ -100,7 +100,7 @@ export abstract class AdminRules extends SessionRules {
 
   private readonly adminSet: ParserMethod<[], AdminStatement | SnapshotStatement> = this.rule('adminSet', () => {
     this.CONSUME(K.SET);
-    return this.OR<AdminStatement | SnapshotStatement>([
+    return this.OR<IOrAlt<AdminStatement | SnapshotStatement>[]>([
       { ALT: () => this.SUBRULE(this.setSnapshots) },
       { ALT: () => this.SUBRULE(this.setReplica) },
       { ALT: () => this.SUBRULE(this.setConfig) },
@@ -146,7 +146,7 @@ export abstract class AdminRules extends SessionRules {
     'adminStatement',
     () => {
       this.CONSUME(K.ADMIN);
-      return this.OR<AdminStatement | SnapshotStatement>([
+      return this.OR<IOrAlt<AdminStatement | SnapshotStatement>[]>([
         { ALT: () => this.SUBRULE(this.adminShow) },
         { ALT: () => this.SUBRULE(this.adminSet) },
         { ALT: () => this.SUBRULE(this.adminAlter) },
@@ -183,7 +183,7 @@ export abstract class AdminRules extends SessionRules {
   /** S21. */
   private readonly addNodes: ParserMethod<[], NodeStatement> = this.rule('addNodes', () => {
     this.CONSUME(K.ADD);
-    const role = this.OR<NodeRole>([
+    const role = this.OR<IOrAlt<NodeRole>[]>([
       { ALT: () => this.standsFor(0, K.FOLLOWER, 'follower') },
       { ALT: () => this.standsFor(0, K.OBSERVER, 'observer') },
       { ALT: () => this.after(0, K.COMPUTE, () => this.standsFor(0, K.NODE, 'computeNode')) },
@@ -193,7 +193,7 @@ export abstract class AdminRules extends SessionRules {
 
   private readonly alterSystem: ParserMethod<[], AdminStatement | NodeStatement> = this.rule('alterSystem', () => {
     this.CONSUME(K.SYSTEM);
-    return this.OR<AdminStatement | NodeStatement>([
+    return this.OR<IOrAlt<AdminStatement | NodeStatement>[]>([
       { ALT: () => this.SUBRULE(this.addNodes) },
       { ALT: () => this.SUBRULE(this.joinOrLeave) },
       { ALT: () => this.SUBRULE(this.dropBackends) },
@@ -206,7 +206,7 @@ export abstract class AdminRules extends SessionRules {
     'alterStatement',
     () => {
       this.CONSUME(K.ALTER);
-      return this.OR<AdminStatement | NodeStatement | DefinitionStatement>([
+      return this.OR<IOrAlt<AdminStatement | NodeStatement | DefinitionStatement>[]>([
         { ALT: () => this.SUBRULE(this.alterTable) },
         { ALT: () => this.SUBRULE(this.alterSystem) },
       ]);

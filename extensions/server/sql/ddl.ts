@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import { K } from './keywords.ts';
 import type { CreateTable, DefinitionStatement, Distribution, TableKey } from './statement.ts';
 import { TableRules } from './table.ts';
@@ -13,7 +13,7 @@ export abstract class DefinitionRules extends TableRules {
   });
 
   private readonly tableKey: ParserMethod<[], TableKey> = this.rule('tableKey', () => {
-    const model = this.OR<TableKey['model']>([
+    const model = this.OR<IOrAlt<TableKey['model']>[]>([
       { ALT: () => this.standsFor(0, K.DUPLICATE, 'duplicate') },
       { ALT: () => this.standsFor(0, K.PRIMARY, 'primary') },
       { ALT: () => this.standsFor(0, K.UNIQUE, 'unique') },
@@ -69,7 +69,7 @@ export abstract class DefinitionRules extends TableRules {
   /** CREATE DATABASE and CREATE TABLE. */
   protected readonly createStatement: ParserMethod<[], DefinitionStatement> = this.rule('createStatement', () => {
     this.CONSUME(K.CREATE);
-    return this.OR<DefinitionStatement>([
+    return this.OR<IOrAlt<DefinitionStatement>[]>([
       { ALT: () => this.SUBRULE(this.createDatabase) },
       { ALT: () => this.SUBRULE(this.createTable) },
     ]);
@@ -90,7 +90,7 @@ export abstract class DefinitionRules extends TableRules {
   /** DROP DATABASE and DROP TABLE. */
   protected readonly dropStatement: ParserMethod<[], DefinitionStatement> = this.rule('dropStatement', () => {
     this.CONSUME(K.DROP);
-    return this.OR<DefinitionStatement>([
+    return this.OR<IOrAlt<DefinitionStatement>[]>([
       { ALT: () => this.SUBRULE(this.dropDatabase) },
       { ALT: () => this.SUBRULE(this.dropTable) },
     ]);
@@ -104,7 +104,7 @@ export abstract class DefinitionRules extends TableRules {
 
   private readonly partitionList: ParserMethod<[], 'all' | string[]> = this.rule('partitionList', () => {
     this.CONSUME(S.lparen);
-    const chosen = this.OR<'all' | string[]>([
+    const chosen = this.OR<IOrAlt<'all' | string[]>[]>([
       { ALT: () => this.standsFor(0, S.star, 'all') },
       { ALT: () => this.commaList(() => this.name()) },
     ]);
@@ -113,7 +113,10 @@ export abstract class DefinitionRules extends TableRules {
   });
 
   private readonly chosenPartitions: ParserMethod<[], 'all' | string[]> = this.rule('chosenPartitions', () =>
-    this.OR<'all' | string[]>([{ ALT: () => [this.name()] }, { ALT: () => this.SUBRULE(this.partitionList) }]),
+    this.OR<IOrAlt<'all' | string[]>[]>([
+      { ALT: () => [this.name()] },
+      { ALT: () => this.SUBRULE(this.partitionList) },
+    ]),
   );
 
   /** ALTER TABLE t SET and ALTER TABLE t MODIFY PARTITION; the word ALTER is already consumed. */

@@ -1,4 +1,4 @@
-import type { ParserMethod, TokenType } from 'chevrotain';
+import type { IOrAlt, ParserMethod, TokenType } from 'chevrotain';
 import { DefinitionRules } from './ddl.ts';
 import { K } from './keywords.ts';
 import type { DataStatement, Insert, Join, Select, SelectFrom, SelectItem } from './statement.ts';
@@ -35,7 +35,7 @@ export abstract class DataRules extends DefinitionRules {
   );
 
   private readonly selectItem: ParserMethod<[], SelectItem> = this.rule('selectItem', () =>
-    this.OR<SelectItem>([
+    this.OR<IOrAlt<SelectItem>[]>([
       { ALT: () => this.standsFor(0, S.star, { kind: 'star', table: null }) },
       { ALT: () => this.SUBRULE(this.starOfTable) },
       { ALT: () => this.SUBRULE(this.selectExpression) },
@@ -137,7 +137,7 @@ export abstract class DataRules extends DefinitionRules {
 
   /** BEGIN [WORK], START TRANSACTION, COMMIT [WORK] and ROLLBACK [WORK]. */
   protected readonly transaction: ParserMethod<[], DataStatement> = this.rule('transaction', () =>
-    this.OR<DataStatement>([
+    this.OR<IOrAlt<DataStatement>[]>([
       { ALT: () => this.work(0, K.BEGIN, { kind: 'begin' }) },
       { ALT: () => this.work(1, K.COMMIT, { kind: 'commit' }) },
       { ALT: () => this.work(2, K.ROLLBACK, { kind: 'rollback' }) },

@@ -1,4 +1,4 @@
-import type { ParserMethod, TokenType } from 'chevrotain';
+import type { IOrAlt, ParserMethod, TokenType } from 'chevrotain';
 import { positionOf } from './failure.ts';
 import { K } from './keywords.ts';
 import type { Comparison, Expr, OrderKey, Position, Scope, Span } from './syntax.ts';
@@ -124,7 +124,7 @@ export abstract class ExpressionRules extends ValueRules {
     const from = positionOf(this.LA(1));
     const name = this.name(0);
     const rest = this.maybe(0, () =>
-      this.OR<{ readonly args: Expr[] } | { readonly members: readonly string[] }>([
+      this.OR<IOrAlt<{ readonly args: Expr[] } | { readonly members: readonly string[] }>[]>([
         { ALT: () => ({ args: this.SUBRULE(this.argumentList) }) },
         { ALT: () => ({ members: this.SUBRULE(this.members) }) },
       ]),
@@ -142,7 +142,7 @@ export abstract class ExpressionRules extends ValueRules {
 
   private readonly operand: ParserMethod<[], Expr> = this.rule('operand', () => {
     const from = positionOf(this.LA(1));
-    return this.OR<Expr>([
+    return this.OR<IOrAlt<Expr>[]>([
       { ALT: () => this.SUBRULE(this.countAll) },
       { ALT: () => this.SUBRULE(this.named) },
       { ALT: () => this.SUBRULE(this.databaseFunction) },
@@ -182,7 +182,7 @@ export abstract class ExpressionRules extends ValueRules {
 
   private readonly membership: ParserMethod<[], Suffix> = this.rule('membership', () => {
     const negated = this.flag(0, K.NOT);
-    return this.OR<Suffix>([
+    return this.OR<IOrAlt<Suffix>[]>([
       { ALT: () => this.after(0, K.LIKE, () => like(negated, this.SUBRULE(this.sum))) },
       { ALT: () => this.after(0, K.IN, () => among(negated, this.SUBRULE(this.operandList))) },
     ]);
@@ -203,7 +203,7 @@ export abstract class ExpressionRules extends ValueRules {
     const from = positionOf(this.LA(1));
     const operand = this.SUBRULE(this.sum);
     const suffix = this.maybe(0, () =>
-      this.OR<Suffix>([
+      this.OR<IOrAlt<Suffix>[]>([
         { ALT: () => this.SUBRULE(this.comparison) },
         { ALT: () => this.SUBRULE(this.membership) },
         { ALT: () => this.SUBRULE(this.nullTest) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../../adapters/testing/effort.ts';
 import { maxTokens, parseStatement } from './index.ts';
@@ -53,8 +53,8 @@ const pieces = [
 ];
 
 describe('hostile input', () => {
-  test('any bytes read as text', { tags: 'long' }, () => {
-    fc.assert(
+  test('any bytes read as text', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         judge(Buffer.from(bytes).toString('latin1'));
         judge(Buffer.from(bytes).toString('utf8'));
@@ -63,8 +63,8 @@ describe('hostile input', () => {
     );
   });
 
-  test('any text', { tags: 'long' }, () => {
-    fc.assert(
+  test('any text', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 100 }), (text) => {
         judge(text);
       }),
@@ -72,8 +72,8 @@ describe('hostile input', () => {
     );
   });
 
-  test('tokens of the language in any order', { tags: 'long' }, () => {
-    fc.assert(
+  test('tokens of the language in any order', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), (tokens) => {
         judge(tokens.join(' '));
       }),
@@ -81,10 +81,10 @@ describe('hostile input', () => {
     );
   });
 
-  test('good statements with a token dropped, doubled, moved or replaced', { tags: 'long' }, () => {
+  test('good statements with a token dropped, doubled, moved or replaced', { tags: 'long' }, async () => {
     const edit = fc.record({ at: fc.nat(60), to: fc.nat(60), piece: fc.constantFrom(...pieces), how: fc.nat(3) });
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...seeds), fc.array(edit, { maxLength: 2 }), (seed, edits) => {
         const tokens = seed.match(/\w+|'[^']*'|\s+|[^\w\s]/g) ?? [];
         for (const { at, to, piece, how } of edits) {
@@ -158,8 +158,8 @@ describe('very long input', () => {
     });
   });
 
-  test('the bound on tokens is never below their number', () => {
-    fc.assert(
+  test('the bound on tokens is never below their number', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), (tokens) => {
         const closed = tokens.filter((token) => !["'", '`', '/*'].includes(token));
         expect(tokenBound(closed.join(' '))).toBeGreaterThanOrEqual(closed.length);

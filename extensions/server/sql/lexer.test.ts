@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseStatement } from './index.ts';
 import { K } from './keywords.ts';
@@ -58,9 +58,9 @@ describe('keywords', () => {
     }
   });
 
-  test('case does not matter', () => {
+  test('case does not matter', async () => {
     const sql = "admin show replica status from d.t partition(p) where status != 'OK'";
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: sql.length, maxLength: sql.length }), (upper) => {
         const mixed = [...sql].map((c, i) => (upper[i] === true && !/[dtp]/.test(c) ? c.toUpperCase() : c)).join('');
         const result = parseStatement(mixed, []);
@@ -85,8 +85,8 @@ describe('blanks and comments', () => {
     { minLength: 1, maxLength: 3 },
   );
 
-  test('they separate tokens and mean nothing', { tags: 'long' }, () => {
-    fc.assert(
+  test('they separate tokens and mean nothing', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...tokens), fc.array(gap, { minLength: 20, maxLength: 20 }), (statement, gaps) => {
         const spread = statement.map((token, i) => `${token}${(gaps[i] ?? [' ']).join('')}`).join('');
         const plain = parseStatement(statement.join(' '), []);

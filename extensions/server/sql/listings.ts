@@ -1,4 +1,4 @@
-import type { ParserMethod, TokenType } from 'chevrotain';
+import type { IOrAlt, ParserMethod, TokenType } from 'chevrotain';
 import { AdminRules } from './admin.ts';
 import { K } from './keywords.ts';
 import type { Listing, ShowStatement } from './statement.ts';
@@ -19,7 +19,7 @@ const namedByWord: readonly (readonly [TokenType, Listing])[] = [
 /** Grammar of what clients ask of any MySQL server: databases, tables, columns and the abilities of the server. */
 export abstract class ListingRules extends AdminRules {
   private readonly showFilter: ParserMethod<[], ShowFilter> = this.rule('showFilter', () =>
-    this.OR<ShowFilter>([
+    this.OR<IOrAlt<ShowFilter>[]>([
       { ALT: () => ({ type: 'like', pattern: this.SUBRULE(this.likePattern) }) },
       { ALT: () => ({ type: 'where', condition: this.SUBRULE(this.where) }) },
     ]),
@@ -60,7 +60,7 @@ export abstract class ListingRules extends AdminRules {
   });
 
   private readonly listing: ParserMethod<[], Listing> = this.rule('listing', () =>
-    this.OR<Listing>([
+    this.OR<IOrAlt<Listing>[]>([
       ...namedByWord.map(([word, listing]) => ({ ALT: () => this.standsFor(0, word, listing) })),
       { ALT: () => this.after(0, K.CHARACTER, () => this.standsFor(0, K.SET, 'charsets')) },
       { ALT: () => this.after(0, K.PROCEDURE, () => this.standsFor(0, K.STATUS, 'procedures')) },
@@ -102,7 +102,7 @@ export abstract class ListingRules extends AdminRules {
 
   /** SHOW of what every MySQL server has; SHOW is already consumed. */
   protected readonly showCommon: ParserMethod<[], ShowStatement> = this.rule('showCommon', () =>
-    this.OR<ShowStatement>([
+    this.OR<IOrAlt<ShowStatement>[]>([
       { ALT: () => this.SUBRULE(this.showDatabases) },
       { ALT: () => this.SUBRULE(this.showCreateDatabase) },
       { ALT: () => this.SUBRULE(this.showListing) },

@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import type { NamedObject, ObjectStatement } from './clusterStatement.ts';
 import { K } from './keywords.ts';
 import type { TableName } from './syntax.ts';
@@ -107,7 +107,7 @@ export abstract class ObjectRules extends VolumeRules {
 
   /** CREATE of what is neither database, table nor volume. */
   protected readonly createObject: ParserMethod<[], ObjectStatement> = this.rule('createObject', () =>
-    this.OR<ObjectStatement>([
+    this.OR<IOrAlt<ObjectStatement>[]>([
       { ALT: () => this.SUBRULE(this.createCatalog) },
       { ALT: () => this.SUBRULE(this.createUser) },
       { ALT: () => this.SUBRULE(this.createRole) },
@@ -120,7 +120,7 @@ export abstract class ObjectRules extends VolumeRules {
 
   private readonly dropPlain: ParserMethod<[], ObjectStatement> = this.rule('dropPlain', () => {
     this.CONSUME(K.DROP);
-    const kind = this.OR<Named['kind']>([
+    const kind = this.OR<IOrAlt<Named['kind']>[]>([
       { ALT: () => this.standsFor(0, K.CATALOG, 'catalog') },
       { ALT: () => this.standsFor(0, K.ROLE, 'role') },
       { ALT: () => this.after(0, K.RESOURCE, () => this.standsFor(0, K.GROUP, 'resourceGroup')) },
@@ -154,7 +154,7 @@ export abstract class ObjectRules extends VolumeRules {
 
   /** DROP of what is neither database, table nor volume, and STOP ROUTINE LOAD. */
   protected readonly dropObject: ParserMethod<[], ObjectStatement> = this.rule('dropObject', () =>
-    this.OR<ObjectStatement>([
+    this.OR<IOrAlt<ObjectStatement>[]>([
       { ALT: () => this.SUBRULE(this.dropPlain) },
       { ALT: () => this.SUBRULE(this.dropUser) },
       { ALT: () => this.SUBRULE(this.dropView) },
@@ -176,7 +176,7 @@ export abstract class ObjectRules extends VolumeRules {
 
   /** GRANT SELECT ON t TO u and REVOKE SELECT ON t FROM u. */
   protected readonly privilege: ParserMethod<[], ObjectStatement> = this.rule('privilege', () => {
-    const kind = this.OR1<'grantSelect' | 'revokeSelect'>([
+    const kind = this.OR1<IOrAlt<'grantSelect' | 'revokeSelect'>[]>([
       { ALT: () => this.standsFor(0, K.GRANT, 'grantSelect') },
       { ALT: () => this.standsFor(0, K.REVOKE, 'revokeSelect') },
     ]);
@@ -220,7 +220,7 @@ export abstract class ObjectRules extends VolumeRules {
 
   /** SHOW of what is neither database, table nor volume; SHOW is already consumed. */
   protected readonly showObjects: ParserMethod<[], ObjectStatement> = this.rule('showObjects', () =>
-    this.OR<ObjectStatement>([
+    this.OR<IOrAlt<ObjectStatement>[]>([
       { ALT: () => this.standsFor(0, K.CATALOGS, { kind: 'showCatalogs' }) },
       { ALT: () => this.standsFor(0, K.USERS, { kind: 'showUsers' }) },
       { ALT: () => this.standsFor(0, K.ROLES, { kind: 'showRoles' }) },

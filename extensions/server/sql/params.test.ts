@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Param } from '../protocol/index.ts';
 import { countPlaceholders, parseStatement } from './index.ts';
@@ -101,8 +101,8 @@ describe('bound values', () => {
     expect(countPlaceholders("select '?")).toBe(0);
   });
 
-  test('a bound number equals the same number written out', { tags: 'long' }, () => {
-    fc.assert(
+  test('a bound number equals the same number written out', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.bigInt(), fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true })), (value) => {
         const written = parseStatement(`call a.b(${argumentText(value)})`, []);
         expect(parseStatement('call a.b(?)', [value])).toEqual(written);

@@ -1,4 +1,4 @@
-import type { IToken, ParserMethod } from 'chevrotain';
+import type { IOrAlt, IToken, ParserMethod } from 'chevrotain';
 import { EOF } from './bundled.ts';
 import { endPosition, failureAt, type ParseFailure, positionOf } from './failure.ts';
 import type { Culprit } from './messages.ts';
@@ -17,7 +17,7 @@ function failureOf(culprit: IToken, message: string, tokens: readonly IToken[]):
 /** The whole grammar: one statement and an optional semicolon. */
 class StatementParser extends ShowRules {
   private readonly script: ParserMethod<[], Statement> = this.rule('script', () => {
-    const statement = this.OR<Statement>([
+    const statement = this.OR<IOrAlt<Statement>[]>([
       { ALT: () => this.SUBRULE(this.selectStatement) },
       { ALT: () => this.SUBRULE(this.insertStatement) },
       { ALT: () => this.SUBRULE(this.showStatement) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseStatement } from './index.ts';
 import { unquoteName, unquoteString } from './quoting.ts';
@@ -34,8 +34,8 @@ describe('strings', () => {
     });
   });
 
-  test('any text survives quoting and parsing', { tags: 'long' }, () => {
-    fc.assert(
+  test('any text survives quoting and parsing', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(anyText, anyText, (a, b) => {
         expect(parseStatement(`insert into t values (${single(a)},${double(b)})`, [])).toMatchObject({
           statement: { rows: [[{ value: a }, { value: b }]] },
@@ -45,8 +45,8 @@ describe('strings', () => {
     );
   });
 
-  test('a bound string is never syntax and equals the same string written out', () => {
-    fc.assert(
+  test('a bound string is never syntax and equals the same string written out', async () => {
+    await fc.assert(
       fc.property(anyText, (value) => {
         const path = { ok: true, statement: { kind: 'showProc', path: value } };
         expect(parseStatement('show proc ?', [value])).toEqual(path);
@@ -67,8 +67,8 @@ describe('names', () => {
     expect(unquoteName(quoted)).toBe(name);
   });
 
-  test('any text in backticks is a name', () => {
-    fc.assert(
+  test('any text in backticks is a name', async () => {
+    await fc.assert(
       fc.property(anyText, anyText, (database, table) => {
         expect(parseStatement(`desc ${backtick(database)}.${backtick(table)}`, [])).toMatchObject({
           statement: { table: { database, table } },

@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import type { VolumeStatement } from './clusterStatement.ts';
 import { positionOf } from './failure.ts';
 import { K } from './keywords.ts';
@@ -24,7 +24,7 @@ export abstract class SessionRules extends ObjectRules {
 
   /** SESSION, LOCAL or GLOBAL. */
   protected readonly scope: ParserMethod<[], Scope> = this.rule('scope', () =>
-    this.OR<Scope>([
+    this.OR<IOrAlt<Scope>[]>([
       { ALT: () => this.standsFor(0, K.SESSION, 'session') },
       { ALT: () => this.standsFor(0, K.LOCAL, 'session') },
       { ALT: () => this.standsFor(0, K.GLOBAL, 'global') },
@@ -33,7 +33,7 @@ export abstract class SessionRules extends ObjectRules {
 
   private readonly variableValue: ParserMethod<[], VariableValue> = this.rule('variableValue', () => {
     const at = positionOf(this.LA(1));
-    return this.OR<VariableValue>([
+    return this.OR<IOrAlt<VariableValue>[]>([
       {
         ALT: () => {
           const expr = this.SUBRULE(this.expression);
@@ -51,7 +51,7 @@ export abstract class SessionRules extends ObjectRules {
       name,
       value: { type: 'word', text, at },
     });
-    return this.OR<Assignment>([
+    return this.OR<IOrAlt<Assignment>[]>([
       {
         ALT: () => {
           this.phrase(0, K.ISOLATION, K.LEVEL);
@@ -68,7 +68,7 @@ export abstract class SessionRules extends ObjectRules {
   });
 
   private readonly isolationLevel: ParserMethod<[], string> = this.rule('isolationLevel', () =>
-    this.OR<string>([
+    this.OR<IOrAlt<string>[]>([
       { ALT: () => this.standsFor(0, K.SERIALIZABLE, 'SERIALIZABLE') },
       { ALT: () => this.after(0, K.REPEATABLE, () => this.standsFor(0, K.READ, 'REPEATABLE-READ')) },
       { ALT: () => this.after(1, K.READ, () => this.standsFor(0, K.COMMITTED, 'READ-COMMITTED')) },
@@ -83,7 +83,7 @@ export abstract class SessionRules extends ObjectRules {
   });
 
   private readonly assignment: ParserMethod<[], Assignment> = this.rule('assignment', () => {
-    const target = this.OR<{ readonly scope: Assignment['scope'] | null; readonly name: string }>([
+    const target = this.OR<IOrAlt<{ readonly scope: Assignment['scope'] | null; readonly name: string }>[]>([
       { ALT: () => this.SUBRULE(this.systemVariable) },
       { ALT: () => ({ scope: 'user', name: this.after(0, S.at, () => this.SUBRULE1(this.nameOrText)) }) },
       { ALT: () => ({ scope: this.SUBRULE(this.scope), name: this.name(0) }) },
@@ -109,7 +109,7 @@ export abstract class SessionRules extends ObjectRules {
     'setStatement',
     () => {
       this.CONSUME(K.SET);
-      return this.OR<SessionStatement | VolumeStatement>([
+      return this.OR<IOrAlt<SessionStatement | VolumeStatement>[]>([
         { ALT: () => this.SUBRULE(this.defaultVolume) },
         { ALT: () => this.SUBRULE(this.setNames) },
         { ALT: () => this.SUBRULE(this.setTransaction) },

@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import type { ObjectStatement, VolumeStatement } from './clusterStatement.ts';
 import { K } from './keywords.ts';
 import { ListingRules } from './listings.ts';
@@ -35,7 +35,7 @@ export abstract class ShowRules extends ListingRules {
 
   private readonly showTablet: ParserMethod<[], ShowStatement> = this.rule('showTablet', () => {
     this.CONSUME(K.TABLET);
-    return this.OR<ShowStatement>([
+    return this.OR<IOrAlt<ShowStatement>[]>([
       { ALT: () => ({ kind: 'showTablet', tabletId: this.CONSUME(Integer).image }) },
       { ALT: () => this.SUBRULE(this.tabletsOfTable) },
     ]);
@@ -79,7 +79,7 @@ export abstract class ShowRules extends ListingRules {
   /** Every SHOW statement. */
   protected readonly showStatement: ParserMethod<[], Shown> = this.rule('showStatement', () => {
     this.CONSUME(K.SHOW);
-    return this.OR<Shown>([
+    return this.OR<IOrAlt<Shown>[]>([
       { ALT: () => this.SUBRULE(this.showCommon) },
       { ALT: () => this.standsFor(0, K.BACKENDS, { kind: 'showBackends' }) },
       { ALT: () => this.standsFor(0, K.FRONTENDS, { kind: 'showFrontends' }) },
@@ -101,7 +101,7 @@ export abstract class ShowRules extends ListingRules {
   /** DESC[RIBE] table and DESC[RIBE] STORAGE VOLUME v. */
   protected readonly describeStatement: ParserMethod<[], Shown> = this.rule('describeStatement', () => {
     this.oneOf(0, [K.DESC, K.DESCRIBE]);
-    return this.OR1<Shown>([
+    return this.OR1<IOrAlt<Shown>[]>([
       { ALT: () => this.SUBRULE(this.describeVolume) },
       { ALT: () => ({ kind: 'describe', table: this.SUBRULE(this.tableName) }) },
     ]);

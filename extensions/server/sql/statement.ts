@@ -129,11 +129,7 @@ export type Select = {
 
 /** Reading and writing rows, and the transactions around them. */
 export type DataStatement =
-  | Insert
-  | Select
-  | { readonly kind: 'begin' }
-  | { readonly kind: 'commit' }
-  | { readonly kind: 'rollback' };
+  Insert | Select | { readonly kind: 'begin' } | { readonly kind: 'commit' } | { readonly kind: 'rollback' };
 
 /** What a variable is set to; a bare word such as ON, utf8mb4 or DEFAULT keeps its spelling. */
 export type VariableValue =
@@ -256,12 +252,7 @@ export type ShowStatement =
 
 /** Every statement the reference server understands, discriminated by `kind`. */
 export type Statement =
-  | DefinitionStatement
-  | DataStatement
-  | SessionStatement
-  | AdminStatement
-  | ShowStatement
-  | ClusterStatement;
+  DefinitionStatement | DataStatement | SessionStatement | AdminStatement | ShowStatement | ClusterStatement;
 
 /** How a statement is told from others. */
 export type StatementKind = Statement['kind'];

@@ -105,5 +105,4 @@ export type Limit = { readonly offset: number; readonly count: number };
 
 /** `LIKE 'pattern'` or `WHERE condition` of SHOW VARIABLES and SHOW STATUS. */
 export type ShowFilter =
-  | { readonly type: 'like'; readonly pattern: string }
-  | { readonly type: 'where'; readonly condition: Expr };
+  { readonly type: 'like'; readonly pattern: string } | { readonly type: 'where'; readonly condition: Expr };

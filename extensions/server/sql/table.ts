@@ -1,4 +1,4 @@
-import type { ParserMethod } from 'chevrotain';
+import type { IOrAlt, ParserMethod } from 'chevrotain';
 import { ExpressionRules } from './expressions.ts';
 import { positionOf } from './failure.ts';
 import { K } from './keywords.ts';
@@ -41,7 +41,7 @@ export abstract class TableRules extends ExpressionRules {
 
   private readonly partitionValue: ParserMethod<[], PartitionValue> = this.rule('partitionValue', () => {
     const at = positionOf(this.LA(1));
-    return this.OR<PartitionValue>([
+    return this.OR<IOrAlt<PartitionValue>[]>([
       { ALT: () => this.standsFor(0, K.MAXVALUE, { type: 'maxvalue', at }) },
       { ALT: () => this.SUBRULE(this.literal) },
     ]);
@@ -57,7 +57,7 @@ export abstract class TableRules extends ExpressionRules {
   private readonly lessThan: ParserMethod<[], Bounds> = this.rule('lessThan', () => {
     this.phrase(0, K.LESS, K.THAN);
     const at = positionOf(this.LA(1));
-    const upper = this.OR<PartitionValue>([
+    const upper = this.OR<IOrAlt<PartitionValue>[]>([
       { ALT: () => this.standsFor(0, K.MAXVALUE, { type: 'maxvalue', at }) },
       { ALT: () => this.SUBRULE(this.bound) },
     ]);
@@ -77,7 +77,7 @@ export abstract class TableRules extends ExpressionRules {
     this.CONSUME(K.PARTITION);
     const name = this.name();
     this.CONSUME(K.VALUES);
-    const bounds = this.OR<Bounds>([
+    const bounds = this.OR<IOrAlt<Bounds>[]>([
       { ALT: () => this.SUBRULE(this.lessThan) },
       { ALT: () => this.SUBRULE(this.fixedRange) },
     ]);

@@ -1,4 +1,4 @@
-import type { IToken, ParserMethod } from 'chevrotain';
+import type { IOrAlt, IToken, ParserMethod } from 'chevrotain';
 import { GrammarBase } from './base.ts';
 import { positionOf } from './failure.ts';
 import { K } from './keywords.ts';
@@ -70,7 +70,7 @@ export abstract class ValueRules extends GrammarBase {
   /** A constant, written out or bound to a `?`. */
   protected readonly literal: ParserMethod<[], Literal> = this.rule('literal', () => {
     const at = positionOf(this.LA(1));
-    return this.OR<Literal>([
+    return this.OR<IOrAlt<Literal>[]>([
       { ALT: () => ({ type: 'string', value: this.text(), at }) },
       { ALT: () => this.SUBRULE(this.numberLiteral) },
       { ALT: () => ({ type: 'number', text: this.CONSUME(BoundNegative).image, at }) },
@@ -127,7 +127,7 @@ export abstract class ValueRules extends GrammarBase {
     this.CONSUME(K.LIMIT);
     const first = this.amount(0);
     const rest = this.maybe(0, () =>
-      this.OR<Limit>([
+      this.OR<IOrAlt<Limit>[]>([
         { ALT: () => this.after(0, S.comma, () => ({ offset: first, count: this.amount(1) })) },
         { ALT: () => this.after(0, K.OFFSET, () => ({ offset: this.amount(2), count: first })) },
       ]),

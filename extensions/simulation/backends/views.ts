@@ -55,7 +55,7 @@ async function tableConfigs(user: View['user'], life: Caller): Promise<{ readonl
 
 async function partitions(user: View['user'], life: Caller): Promise<{ readonly rows: readonly ViewCells[] }> {
   const rows: ViewCells[] = [];
-  for (let offset = 0, last = -1; offset > last; ) {
+  for (let offset = 0, last = -1; offset > last;) {
     const { partitions: page = [], nextOffset = 0 } = await life.call(getPartitionsMeta, { rights: { user }, offset });
     rows.push(...page);
     [last, offset] = [offset, nextOffset];

@@ -1,6 +1,6 @@
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { AsyncAdapter } from '../../../adapters/adapter.ts';
-import { usableCores } from '../../../adapters/cores.ts';
 import type { S3StoreOptions } from '../../../adapters/objects/s3/options.ts';
 import type { Target } from '../../../adapters/starrocks/connection/target.ts';
 import type { OnAnswer } from '../../../adapters/starrocks/connection/wire.ts';
@@ -89,7 +89,7 @@ export function countOf(
   if ('url' in from || debugPort !== undefined || isKept === true) return 1;
   // A stepped frontend has another beside it during a restore.
   const bytes = bytesForTwo[hasSharedData === true ? 'real' : clock];
-  return Math.min(MOST_FRONTENDS, frontends ?? (usableCores() >= 2 && memoryBytes() >= bytes ? 2 : 1));
+  return Math.min(MOST_FRONTENDS, frontends ?? (availableParallelism() >= 2 && memoryBytes() >= bytes ? 2 : 1));
 }
 
 /** As it may be shown: without a password. */

@@ -218,7 +218,7 @@ function logIn(simulation: Simulation, access: Target, patienceMs: number): Prom
 }
 
 async function duringBoot<T>(what: string, attempt: () => Promise<T | undefined>): Promise<T> {
-  for (const endMs = performance.now() + BOOT_MS; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + BOOT_MS; performance.now() < endMs;) {
     const result = await attempt();
     if (result !== undefined) return result;
   }

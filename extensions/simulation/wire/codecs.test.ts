@@ -24,10 +24,10 @@ const proto = Proto.message({
 });
 const protos = fc.record({ id: int64, inner: fc.record({ name }) });
 
-test('what is written is read again, also by a table that knows fewer fields', { tags: 'long' }, () => {
+test('what is written is read again, also by a table that knows fewer fields', { tags: 'long' }, async () => {
   const fewer = Thrift.struct({ id: needed(1, Thrift.big) });
   const fewerInProto = Proto.message({ id: needed(1, Proto.int64) });
-  fc.assert(
+  await fc.assert(
     fc.property(outers, protos, (value, message) => {
       expect(Thrift.decode(outer, Thrift.encode(outer, value))).toEqual(value);
       expect(Thrift.decode(fewer, Thrift.encode(outer, value))).toEqual({ id: value.id });
@@ -38,9 +38,9 @@ test('what is written is read again, also by a table that knows fewer fields', {
   );
 });
 
-test('what is cut short is malformed', () => {
+test('what is cut short is malformed', async () => {
   const cut = (bytes: Buffer, place: number): Buffer => bytes.subarray(0, place % bytes.length);
-  fc.assert(
+  await fc.assert(
     fc.property(outers, protos, fc.nat(), (value, message, place) => {
       expect(() => Thrift.decode(outer, cut(Thrift.encode(outer, value), place))).toThrow(Malformed);
       expect(() => proto.decode(cut(proto.encode(message), place))).toThrow(Malformed);
@@ -48,10 +48,10 @@ test('what is cut short is malformed', () => {
   );
 });
 
-test('random bytes are read or malformed, and nothing else is thrown', { tags: 'long' }, () => {
+test('random bytes are read or malformed, and nothing else is thrown', { tags: 'long' }, async () => {
   // Small bytes are the codes of types, and lead further than others.
   const bytes = fc.array(fc.oneof(fc.nat(16), fc.nat(255)), { size: 'medium' }).map((all) => Buffer.from(all));
-  fc.assert(
+  await fc.assert(
     fc.property(
       bytes,
       fc.constantFrom((each: Buffer): unknown => Thrift.decode(outer, each), proto.decode),

@@ -73,13 +73,13 @@ export function message<Fields extends Table<ProtoType<unknown>>>(fields: Fields
   const numbered = byNumber<ProtoType<unknown>>(fields);
   const decode = (bytes: Buffer): Message<Fields> => {
     const values: Record<string, unknown> = {};
-    for (const cursor = new Cursor(bytes); !cursor.isAtEnd; ) {
+    for (const cursor = new Cursor(bytes); !cursor.isAtEnd;) {
       const tag = int32.read(cursor);
       const field = numbered.get(Math.floor(tag / 8));
       if (field === undefined) skip(cursor, tag % 8);
       else if (field.type.wire === tag % 8) values[field.name] = joined(values[field.name], field.type.read(cursor));
       else if (field.type.writeEach !== undefined && tag % 8 === wires.sized)
-        for (const packed = new Cursor(cursor.take(int32.read(cursor))); !packed.isAtEnd; )
+        for (const packed = new Cursor(cursor.take(int32.read(cursor))); !packed.isAtEnd;)
           values[field.name] = joined(values[field.name], field.type.read(packed));
       else throw new Malformed(`the field ${field.name} has the wire type ${tag % 8}, expected ${field.type.wire}`);
     }

@@ -91,7 +91,9 @@ describe('redis', () => {
       received.push(name);
       return name in replies ? socket.write(`${replies[name]}\r\n`) : socket.destroy();
     };
-    const port = await portOf(createServer((socket) => socket.on('data', (request) => answer(socket, request))));
+    const port = await portOf(
+      createServer((socket) => socket.on('data', (request: Buffer) => answer(socket, request))),
+    );
     const client = closeAfterTest(await redisClient({ nodes: ['a'], addresses: { a: port }, ...options }));
     return { received, operations: await client.prepare(0) };
   }

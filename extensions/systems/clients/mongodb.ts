@@ -29,7 +29,7 @@ import { type Routes, routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
 import { mongodbTuning } from './settings/mongodb.ts';
 
-const library = optionalLibrary('mongodb@6', async () => await import('mongodb'));
+const library = optionalLibrary('mongodb', async () => await import('mongodb'));
 
 const NOT_WRITABLE_PRIMARY = 10_107;
 const UNAUTHORIZED = 13;

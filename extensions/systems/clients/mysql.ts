@@ -163,7 +163,9 @@ export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
       const place = isSocket ? { socketPath: address } : endpointOf(options, server);
       // Filters such as binlog_do_db drop a CREATE TABLE unless its database is the current one.
       const login = { user, password, ...(database !== undefined && { database }) };
-      const connection = await createConnection({ ...place, ...login, connectTimeout: durations.clients.connectMs });
+      // Without TLS, the first login to MySQL 8 seals the password with a key that the server sends.
+      const settings = { allowPublicKeyRetrieval: true, connectTimeout: durations.clients.connectMs };
+      const connection = await createConnection({ ...place, ...login, ...settings });
       return committingEach(connection.on('error', onLost).on('end', onLost));
     },
     drop: (connection) => connection.destroy(),

@@ -30,7 +30,7 @@ export class Turns {
 
   /** Waits until no write is under way, but no longer than `ms`. */
   async lull(ms: number): Promise<void> {
-    for (const endMs = performance.now() + ms; this.#writes > 0 && performance.now() < endMs; )
+    for (const endMs = performance.now() + ms; this.#writes > 0 && performance.now() < endMs;)
       await sleep(durations.commands.pollMs);
   }
 }

@@ -165,17 +165,7 @@ export interface Closed {
 
 /** An event before it has its time. */
 export type Untimed =
-  | Opened
-  | ScenarioBegins
-  | StepBegins
-  | Call
-  | Reply
-  | FaultEvent
-  | Observed
-  | Waited
-  | Exited
-  | Ended
-  | Closed;
+  Opened | ScenarioBegins | StepBegins | Call | Reply | FaultEvent | Observed | Waited | Exited | Ended | Closed;
 
 /** A line of a history. `atMs` counts from its first. */
 export type HistoryEvent = Untimed & { readonly atMs: number };

@@ -1,7 +1,6 @@
 /** A failure may need what earlier scenarios have done to its system. */
 import type * as fc from 'fast-check';
 import { withoutContext } from '../../../engine/search/index.ts';
-import { type Shrinks, shrinksOf } from '../../../properties/fastCheck.ts';
 import { SystemScenarios } from '../scenarios/arbitrary.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import type { SystemFailure } from './outcome.ts';
@@ -24,8 +23,8 @@ export class ScenariosWithEarlier extends SystemScenarios {
     return Object.hasOwn(Object(value), 'earlier') || super.canShrinkWithoutContext(value);
   }
 
-  override shrink(scenario: SystemScenario): Shrinks<SystemScenario> {
-    return shrinksOf(this.#smaller(scenario));
+  override shrink(scenario: SystemScenario): IteratorObject<fc.Value<SystemScenario>> {
+    return this.#smaller(scenario);
   }
 
   *#smaller(scenario: SystemScenario): Generator<fc.Value<SystemScenario>> {

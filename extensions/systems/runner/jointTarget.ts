@@ -5,7 +5,6 @@
 
 import * as fc from 'fast-check';
 import type { CaseFailure, Checked } from '../../../engine/search/index.ts';
-import type { Shrinks } from '../../../properties/fastCheck.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import type { SearchedSystem } from './failedOpen.ts';
@@ -36,7 +35,7 @@ class JointScenarios extends fc.Arbitrary<SystemScenario> {
     return this.main.arbitrary.canShrinkWithoutContext(value);
   }
 
-  override shrink(scenario: SystemScenario): Shrinks<SystemScenario> {
+  override shrink(scenario: SystemScenario): IteratorObject<fc.Value<SystemScenario>> {
     return this.partFor(scenario).arbitrary.shrink(scenario);
   }
 }

@@ -131,7 +131,7 @@ test('the histories are sound as they were recorded', { tags: 'long' }, () => {
   expect(histories.flatMap((history) => history.findings())).toEqual([]);
 });
 
-test.each(anomalies)('%s, where %s', { tags: 'long' }, (finding, _, placesIn, promises) => {
+test.each(anomalies)('%s, where %s', { tags: 'long' }, async (finding, _, placesIn, promises) => {
   const plantable = histories.filter((history) => placesIn(history).length > 0);
   const property = fc.property(fc.constantFrom(...plantable), fc.noBias(fc.nat()), (sound, pick) => {
     const history = sound.copy(promises);
@@ -139,5 +139,5 @@ test.each(anomalies)('%s, where %s', { tags: 'long' }, (finding, _, placesIn, pr
     places[pick % places.length]?.();
     expect(history.findings()[0]).toBe(finding);
   });
-  fc.assert(property, { seed: testSeed, numRuns: isWhole ? 200 : 15 });
+  await fc.assert(property, { seed: testSeed, numRuns: isWhole ? 200 : 15 });
 });

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { withoutContext } from '../../../engine/search/index.ts';
-import { type Shrinks, shrinksOf } from '../../../properties/fastCheck.ts';
 import type { SystemDriver } from './driver.ts';
 import type { AnyKind, DrawnScenario, SystemScenario } from './kind.ts';
 
@@ -32,8 +31,8 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
     return typeof value === 'object' && value !== null && 'steps' in value && !('name' in value);
   }
 
-  override shrink(scenario: SystemScenario): Shrinks<SystemScenario> {
-    return shrinksOf(this.#smaller(scenario));
+  override shrink(scenario: SystemScenario): IteratorObject<fc.Value<SystemScenario>> {
+    return this.#smaller(scenario);
   }
 
   *#smaller(scenario: SystemScenario): Generator<fc.Value<SystemScenario>> {

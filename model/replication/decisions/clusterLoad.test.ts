@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type BackendLoadFacts, clusterLoad, mixScore, type PathFacts } from './clusterLoad.ts';
 import { classifyLoad, loadScore } from './loadScore.ts';
@@ -72,8 +72,8 @@ describe('clusterLoad', () => {
     ]);
   });
 
-  it('scores equal backends equally, and 1 when they are in use', () => {
-    fc.assert(
+  it('scores equal backends equally, and 1 when they are in use', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100 }),
         fc.integer({ min: 1, max: 1_000 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type BackendFacts, diagnose, type HealthRules, type ReplicaFacts, type TabletFacts } from './health.ts';
 
@@ -81,8 +81,8 @@ function soundReplica(backend: BackendFacts): ReplicaFacts {
 describe('diagnose', () => {
   it('calls a tablet healthy exactly when it has as many records as wanted, all of them sound, on hosts of their own', {
     tags: 'long',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(crowded, rules, (facts, judge) => {
         const sound = facts.replicas.every((replica) => isSound(replica, judge.forceRedundantBy === 'count'));
         const hosts = new Set(facts.replicas.map(({ backend }) => backend?.host));
@@ -93,8 +93,8 @@ describe('diagnose', () => {
     );
   });
 
-  it('never gets healthier by a replica going bad, and always ill', () => {
-    fc.assert(
+  it('never gets healthier by a replica going bad, and always ill', async () => {
+    await fc.assert(
       fc.property(apart, rules, fc.nat(), (facts, judge, choice) => {
         fc.pre(facts.replicas.length > 0);
         const victim = choice % facts.replicas.length;
@@ -106,8 +106,8 @@ describe('diagnose', () => {
     );
   });
 
-  it('does not depend on the order of records or of backends', { tags: 'long' }, () => {
-    fc.assert(
+  it('does not depend on the order of records or of backends', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(apart, rules, (facts, judge) => {
         const turned = { ...facts, replicas: facts.replicas.toReversed(), backends: facts.backends.toReversed() };
         expect(diagnose(turned, judge)).toEqual(diagnose(facts, judge));
@@ -116,9 +116,9 @@ describe('diagnose', () => {
     );
   });
 
-  it('is not impressed by idle backends when all is well', () => {
+  it('is not impressed by idle backends when all is well', async () => {
     const size = fc.integer({ min: 1, max: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(size, fc.integer({ min: 0, max: 3 }), rules, (replicationNum, idle, judge) => {
         const backends = Array.from({ length: replicationNum + idle }, (_, index) => soundBackend(index));
         const replicas = backends.slice(0, replicationNum).map(soundReplica);
@@ -128,8 +128,8 @@ describe('diagnose', () => {
     );
   });
 
-  it('never makes room at the expense of the only replica that is wanted', { tags: 'long' }, () => {
-    fc.assert(
+  it('never makes room at the expense of the only replica that is wanted', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(crowded, rules, (facts, judge) => {
         expect(diagnose({ ...facts, replicationNum: 1 }, judge).status).not.toBe('FORCE_REDUNDANT');
       }),
@@ -141,9 +141,9 @@ describe('diagnose', () => {
 describe('diagnose by backend', () => {
   const judge: HealthRules = { backendDownToleranceMs: 0, forceRedundantBy: 'backend' };
 
-  it('makes room only when a complete copy lives and no backend is spare', { tags: 'long' }, () => {
+  it('makes room only when a complete copy lives and no backend is spare', { tags: 'long' }, async () => {
     let forced = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(apart, (facts) => {
         if (diagnose(facts, judge).status !== 'FORCE_REDUNDANT') return;
         forced += 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { capacityCoefficient, classifyLoad, loadScore } from './loadScore.ts';
 
@@ -19,8 +19,8 @@ describe('capacityCoefficient', () => {
     expect(capacityCoefficient(used, HIGH_WATER)).toBeCloseTo(coefficient, 12);
   });
 
-  it('never falls as a disk fills, and stays between a half and 1', () => {
-    fc.assert(
+  it('never falls as a disk fills, and stays between a half and 1', async () => {
+    await fc.assert(
       fc.property(share, share, (left, right) => {
         const low = capacityCoefficient(Math.min(left, right), HIGH_WATER);
         const high = capacityCoefficient(Math.max(left, right), HIGH_WATER);
@@ -35,8 +35,8 @@ describe('capacityCoefficient', () => {
 });
 
 describe('loadScore', () => {
-  it('has coefficients that add up to 1', () => {
-    fc.assert(
+  it('has coefficients that add up to 1', async () => {
+    await fc.assert(
       fc.property(share, replicas, share, (usedShare, count, average) => {
         const score = loadScore({ usedShare, replicas: count }, { usedShare: average, replicas: 10 }, HIGH_WATER);
         expect(score.capacityCoefficient + score.replicaCoefficient).toBeCloseTo(1, 12);
@@ -44,8 +44,8 @@ describe('loadScore', () => {
     );
   });
 
-  it('is 1 for a backend that is like the average', () => {
-    fc.assert(
+  it('is 1 for a backend that is like the average', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-6, max: 1, noNaN: true }), fc.integer({ min: 1, max: 9_999 }), (used, count) => {
         const facts = { usedShare: used, replicas: count };
         expect(loadScore(facts, facts, HIGH_WATER).score).toBeCloseTo(1, 9);
@@ -53,8 +53,8 @@ describe('loadScore', () => {
     );
   });
 
-  it('never falls with more replicas', () => {
-    fc.assert(
+  it('never falls with more replicas', async () => {
+    await fc.assert(
       fc.property(share, replicas, replicas, (usedShare, left, right) => {
         const averages = { usedShare: 0.5, replicas: 100 };
         const scoreOf = (count: number) => loadScore({ usedShare, replicas: count }, averages, HIGH_WATER).score;

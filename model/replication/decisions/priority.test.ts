@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { comparePriority, compareTasks, type Priority, raisePriority } from './priority.ts';
 
@@ -6,8 +6,8 @@ const priority = fc.constantFrom<Priority>('LOW', 'NORMAL', 'HIGH', 'VERY_HIGH')
 const task = fc.record({ priority, lastVisitedMs: fc.oneof(fc.constant(-1), fc.nat({ max: 5 }), fc.nat()) });
 
 describe('raisePriority', () => {
-  it('goes up by one step at most, and never down', () => {
-    fc.assert(
+  it('goes up by one step at most, and never down', async () => {
+    await fc.assert(
       fc.property(priority, priority, (dynamic, original) => {
         const step = comparePriority(raisePriority(dynamic, original), dynamic);
         expect([0, 1]).toContain(step);
@@ -15,8 +15,8 @@ describe('raisePriority', () => {
     );
   });
 
-  it('ends at HIGH for tasks born LOW and at VERY_HIGH for all others', () => {
-    fc.assert(
+  it('ends at HIGH for tasks born LOW and at VERY_HIGH for all others', async () => {
+    await fc.assert(
       fc.property(priority, (original) => {
         const waited = [1, 2, 3].reduce<Priority>((dynamic) => raisePriority(dynamic, original), 'LOW');
         expect(waited).toBe(original === 'LOW' ? 'HIGH' : 'VERY_HIGH');
@@ -26,8 +26,8 @@ describe('raisePriority', () => {
 });
 
 describe('compareTasks', () => {
-  it('is a strict weak order', () => {
-    fc.assert(
+  it('is a strict weak order', async () => {
+    await fc.assert(
       fc.property(task, task, task, (a, b, c) => {
         expect(compareTasks(a, a)).toBe(0);
         expect(Math.sign(compareTasks(a, b)) + Math.sign(compareTasks(b, a))).toBe(0);

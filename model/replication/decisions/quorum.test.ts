@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { majorityOf, parseWriteQuorum, quorumSize, type WriteQuorum } from './quorum.ts';
 
 const replicationNum = fc.integer({ min: 1, max: 64 });
 
 describe('quorumSize', () => {
-  it('takes more than half for a majority, and no replica more than that', () => {
-    fc.assert(
+  it('takes more than half for a majority, and no replica more than that', async () => {
+    await fc.assert(
       fc.property(replicationNum, (n) => {
         expect(2 * majorityOf(n)).toBeGreaterThan(n);
         expect(2 * (majorityOf(n) - 1)).toBeLessThanOrEqual(n);
@@ -14,8 +14,8 @@ describe('quorumSize', () => {
     );
   });
 
-  it('orders the quorums and stays within the replicas', () => {
-    fc.assert(
+  it('orders the quorums and stays within the replicas', async () => {
+    await fc.assert(
       fc.property(replicationNum, (n) => {
         const [one, majority, all] = (['ONE', 'MAJORITY', 'ALL'] as const).map((quorum) => quorumSize(n, quorum));
         expect([one, all]).toEqual([1, n]);
@@ -37,8 +37,8 @@ describe('parseWriteQuorum', () => {
     .constantFrom<WriteQuorum>('MAJORITY', 'ONE', 'ALL')
     .chain((name) => fc.tuple(fc.constant(name), fc.mixedCase(fc.constant(name))));
 
-  it('does not look at the case', () => {
-    fc.assert(
+  it('does not look at the case', async () => {
+    await fc.assert(
       fc.property(written, ([name, text]) => {
         expect(parseWriteQuorum(text)).toBe(name);
       }),

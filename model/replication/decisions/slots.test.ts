@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addSlots, clampSlotsPerPath, freeSlot, type SlotPool, setSlotsPerPath, slotOf, takeSlot } from './slots.ts';
 
@@ -19,8 +19,8 @@ const step = fc.oneof(
 );
 
 describe('slot pool', () => {
-  it('never has more free slots than slots, nor a path without any', () => {
-    fc.assert(
+  it('never has more free slots than slots, nor a path without any', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), (steps) => {
         let pool = createSlots(paths, 2);
         for (const change of steps) pool = change(pool);
@@ -57,9 +57,9 @@ describe('slot pool', () => {
     expect(slotOf(setSlotsPerPath(lowered, 2, 5), 'a')).toEqual({ total: 5, available: 1 });
   });
 
-  it('ends where it would have ended without the numbers in between', () => {
+  it('ends where it would have ended without the numbers in between', async () => {
     const number = fc.integer({ min: -10, max: 100 });
-    fc.assert(
+    await fc.assert(
       fc.property(number, number, number, (first, second, third) => {
         const pool = createSlots(paths, clampSlotsPerPath(first));
         const direct = setSlotsPerPath(pool, first, third);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   hasCaughtUp,
@@ -37,8 +37,8 @@ function byTheNotes(current: ReplicaVersions, nv: number, lfv: number, reported:
 }
 
 describe('updateVersions', () => {
-  it('follows the rule as it is written down', { tags: 'long' }, () => {
-    fc.assert(
+  it('follows the rule as it is written down', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(reached, update, (current, numbers) => {
         expect(updateVersions(current, ...numbers)).toEqual(byTheNotes(current, ...numbers));
       }),
@@ -46,8 +46,8 @@ describe('updateVersions', () => {
     );
   });
 
-  it('never loses a version, and leaves a failure only above the version', { tags: 'long' }, () => {
-    fc.assert(
+  it('never loses a version, and leaves a failure only above the version', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(reached, update, (current, numbers) => {
         const after = updateVersions(current, ...numbers);
         expect(after.version).toBeGreaterThanOrEqual(current.version);
@@ -73,8 +73,8 @@ describe('updateVersions', () => {
     expect(isComplete(updateVersion(behind, 6), 6)).toBe(true);
   });
 
-  it('is idempotent for each kind of event', () => {
-    fc.assert(
+  it('is idempotent for each kind of event', async () => {
+    await fc.assert(
       fc.property(reached, version, (current, number) => {
         const visible = updateVersion(current, number);
         expect(updateVersion(visible, number)).toBe(visible);

@@ -1,4 +1,3 @@
-import { copyWith } from '../../util/copyWith.ts';
 import type { Draft } from '../draft.ts';
 import type { BalanceInputs, State, Statistics } from '../state.ts';
 
@@ -19,12 +18,12 @@ export function hasLoadNews(state: State): boolean {
 
 /** Remembers what moves were looked for in. */
 export function rememberInputs(draft: Draft): void {
-  draft.state.statistics = copyWith(draft.state.statistics, { seen: inputsOf(draft) });
+  draft.state.statistics = { ...draft.state.statistics, seen: inputsOf(draft) };
 }
 
 /** The statistics of a state, such that `hasLoadNews` gives this answer. */
 export function withLoadNews(state: State, hasNews: boolean): Statistics {
-  return copyWith(state.statistics, { seen: hasNews ? undefined : inputsIn(state) });
+  return { ...state.statistics, seen: hasNews ? undefined : inputsIn(state) };
 }
 
 /** Maps that are remembered must not be written to any more, whatever this step still does. */

@@ -55,8 +55,7 @@ export interface RestoreFile {
 
 /** How a target answers the question what it makes of a file. The reason is for people. */
 export type RestoreFileAnswer =
-  | { readonly accepted: true; readonly file: RestoreFile }
-  | { readonly accepted: false; readonly reason: string };
+  { readonly accepted: true; readonly file: RestoreFile } | { readonly accepted: false; readonly reason: string };
 
 /** A snapshot's URI taken apart (S03, S13). */
 export interface SnapshotPath {

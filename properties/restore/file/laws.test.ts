@@ -1,11 +1,11 @@
-import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answerRestoreFile } from '../../../adapters/clusterSnapshotFile/read.ts';
 import { restoreFileMutants } from '../../../adapters/mutants/clusterSnapshotFile.ts';
-import { sampled } from '../../../adapters/testing/effort.ts';
+import { sampled, testSeed } from '../../../adapters/testing/effort.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { RestoreFileAnswer } from '../../../model/restore/file/file.ts';
 import { type RestoreFileRules, referenceRestoreFileRules } from '../../../model/restore/file/rules.ts';
+import { sample } from '../../fastCheck.ts';
 import type { LawProperty } from '../../questions/index.ts';
 import { restoreFileLaws } from './laws.ts';
 
@@ -13,16 +13,14 @@ const documented = profiles['documented-3.4'];
 
 /** The first sample whose answers are wrong, in words. */
 function alarm(law: LawProperty, rules: RestoreFileRules, profile: Profile, samples: number): string | undefined {
-  let wrong: string | undefined;
-  const property = fc.property(law.questions(profile), (calls) => {
+  for (const calls of sample(law.questions(profile), { seed: testSeed, numRuns: samples })) {
     const answers = calls.map(({ args: [text, leader] }) =>
       answerRestoreFile(String(text), { leaderHost: String(leader), rules, profile }),
     );
-    wrong = law.judge(calls, answers, profile);
-    return wrong === undefined;
-  });
-  fc.check(property, { numRuns: samples, endOnFailure: true });
-  return wrong;
+    const wrong = law.judge(calls, answers, profile);
+    if (wrong !== undefined) return wrong;
+  }
+  return undefined;
 }
 
 /** Ids of the properties, of those that are asked, that notice a faulty reader. */
@@ -96,7 +94,7 @@ describe('what the documents leave open is no alarm', () => {
   /** The laws of the documentation that object to a reader which makes this of what the reference accepts. */
   function objectingTo(reader: (file: File, text: string) => RestoreFileAnswer): readonly string[] {
     const isAlarmed = (law: LawProperty): boolean =>
-      fc.sample(law.questions(documented), 60).some((calls) => {
+      sample(law.questions(documented), { seed: testSeed, numRuns: 60 }).some((calls) => {
         const answers = calls.map(({ args: [text, leader] }) => {
           const answer = answerRestoreFile(String(text), { leaderHost: String(leader), profile: documented });
           return answer.accepted ? reader(answer.file, String(text)) : answer;

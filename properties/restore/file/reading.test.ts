@@ -19,20 +19,20 @@ function told(text: string): readonly PlacedFlaw[] {
   return 'flaws' in read ? said : [];
 }
 
-test('good files are accepted and say what was written', { tags: 'long' }, () => {
+test('good files are accepted and say what was written', { tags: 'long' }, async () => {
   const property = fc.property(documents(false), styles, fc.constantFrom('', '\uFEFF'), (document, style, mark) => {
     const text = `${mark}${render(document, style)}`;
     expect(told(text), text).toEqual([]);
     const read = readClusterSnapshotFile(text, { leaderHost });
     expect('value' in read && difference({ ...read.value }, sectionsOf(document)), text).toBe(undefined);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 test.each(flaws.map((flaw) => [flaw.name, flaw] as const))(
   'a flaw is refused where it is: %s',
   { tags: 'long' },
-  (_, { plant }) => {
+  async (_, { plant }) => {
     const property = fc.property(documents(true), fc.nat(20), styles, (document, nth, style) => {
       const { document: broken, path } = plant(document, nth);
       const place = path.map((step) => `/${step}`).join('');
@@ -42,11 +42,11 @@ test.each(flaws.map((flaw) => [flaw.name, flaw] as const))(
       // A volume that is not listed any more is noticed where it is named.
       expect(isBeside || pointers.some((pointer) => pointer.startsWith('/cluster_snapshot')), text).toBe(true);
     });
-    fc.assert(property, { numRuns: 4 });
+    await fc.assert(property, { numRuns: 4 });
   },
 );
 
-test('whatever is in a file, the reading ends with an answer and keeps secrets', { tags: 'long' }, () => {
+test('whatever is in a file, the reading ends with an answer and keeps secrets', { tags: 'long' }, async () => {
   const marks = [
     '\n',
     '\r',
@@ -109,5 +109,5 @@ test('whatever is in a file, the reading ends with an answer and keeps secrets',
     if ('text' in decoded) told(decoded.text);
     else expect(decoded.flaws).toHaveLength(1);
   });
-  fc.assert(property, { numRuns: 800 });
+  await fc.assert(property, { numRuns: 800 });
 });

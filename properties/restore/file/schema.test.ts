@@ -11,9 +11,9 @@ const fits = new Ajv2020({ strict: true }).compile(
   JSON.parse(readFileSync(join(schemas, 'cluster-snapshot.schema.json'), 'utf8')),
 );
 
-test('the published schema accepts what the reading accepts', () => {
+test('the published schema accepts what the reading accepts', async () => {
   const drawn = documents(false);
-  fc.assert(
+  await fc.assert(
     fc.property(drawn, (document) => {
       expect(fits(document), JSON.stringify(fits.errors)).toBe(true);
     }),
@@ -31,9 +31,9 @@ test('the published schema accepts what the reading accepts', () => {
 
 test.each(flaws.map((flaw) => [flaw.name, flaw] as const))(
   'the published schema refuses what is no reference: %s',
-  (_, flaw) => {
+  async (_, flaw) => {
     const drawn = documents(true);
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, fc.nat(20), (document, nth) => {
         expect(fits(flaw.plant(document, nth).document)).toBe(!flaw.isOfForm);
       }),

@@ -34,7 +34,7 @@ export function readRows(file: string, syntax: RowSyntax, text: string): Iterabl
 
 function* linesOf(text: string): Generator<Line> {
   let number = 0;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const newline = text.indexOf('\n', start);
     const end = newline < 0 ? text.length : newline;
     const line = text.slice(start, end).trimEnd();

@@ -3,8 +3,7 @@ import { killTree } from '../../../processes.ts';
 
 /** How a program ended: well, or why not, with the last that it printed. */
 export type Ending =
-  | { readonly kind: 'done' }
-  | { readonly kind: 'failed'; readonly why: string; readonly printed: string };
+  { readonly kind: 'done' } | { readonly kind: 'failed'; readonly why: string; readonly printed: string };
 
 /** How much of its output is kept, in UTF-16 units. */
 const PRINTED_LENGTH = 500;

@@ -17,11 +17,11 @@ const withoutRevival = ({ revival: _, ...ledger }: Ledger) => ledger;
 
 describe('histories', () => {
   for (const scope of sampled(scopes, 2)) {
-    it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, () => {
+    it(`tell in '${scope.name}' what a ledger tells, and are never changed`, { tags: 'long' }, async () => {
       const allowed = scope.commandGroups.flatMap(({ commands }) => commands);
       const histories = new Histories();
       const known = new Map<string, History>();
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.constantFrom(...allowed), { minLength: 5, maxLength: 30 }), (commands) => {
           const ledger = newLedger();
           let history = histories.first;

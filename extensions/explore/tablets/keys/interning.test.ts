@@ -32,11 +32,11 @@ describe.each([profiles['documented-3.4'], profiles['starrocks-main']])('under $
   it.each(scopes)(
     'a run goes the same way when every state is turned into numbers and back, in $name',
     { tags: 'long' },
-    (scope) => {
+    async (scope) => {
       const first = initialState(profile, scope.topology);
       // One for all runs, so that a part often comes from another run.
       const interner = new Interner(first);
-      fc.assert(
+      await fc.assert(
         fc.property(runsOf(scope), (run) => {
           let [plain, opened] = [first, interner.open(interner.first)];
           for (const { command, choice } of run) {

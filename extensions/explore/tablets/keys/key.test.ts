@@ -172,11 +172,11 @@ describe('key of a state', () => {
     expect(keyText(busy, ledgerOfLoadWith(String(replica.id)))).not.toBe(keyText(busy, ledgerOfLoadWith()));
   });
 
-  it.each(scopes)('does not depend on the keys that were made before, in $name', { tags: 'long' }, (scope) => {
+  it.each(scopes)('does not depend on the keys that were made before, in $name', { tags: 'long' }, async (scope) => {
     const command = fc.constantFrom(...scope.commandGroups.flatMap(({ commands }) => commands));
     const seasoned = keysOf(scope);
     const histories = new Histories();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.record({ command, choice: fc.nat(3) }), { minLength: 8, maxLength: 20 }), (moves) => {
         let [state, history] = [initialState(profile, scope.topology), histories.first];
         let look = firstLook(state);
@@ -199,7 +199,7 @@ describe('key of a state', () => {
     expect(keyText(later)).toBe(keyText(evenLater));
   });
 
-  it('is the same when backends that are alike change places', { tags: 'long' }, () => {
+  it('is the same when backends that are alike change places', { tags: 'long' }, async () => {
     const allowed = repair.commandGroups.flatMap(({ commands }) => commands);
     const move = fc.record({ command: fc.constantFrom(...allowed), choice: fc.constant(0) });
     const swap = new Map([
@@ -211,7 +211,7 @@ describe('key of a state', () => {
     const mirrored = initialState(profile, {
       backends: b.map((name) => ({ name: swap.get(name) ?? name, disks: repair.topology.backends[0]?.disks ?? [] })),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(move, { minLength: 5, maxLength: 25 }), (moves) => {
         const other = moves.map(({ command, choice }) => ({ command: renamed(command, swap), choice }));
         return keyText(walk(start, moves)) === keyText(walk(mirrored, other));

@@ -67,7 +67,7 @@ export class Watcher {
       closeSync(this.#handle);
       return;
     }
-    for (let length = CHUNK; length === CHUNK; ) {
+    for (let length = CHUNK; length === CHUNK;) {
       length = readSync(this.#handle, this.#buffer);
       const lines = this.#buffer.toString('latin1', 0, length).split('\n');
       for (const [nth, part] of lines.entries()) {

@@ -4,7 +4,6 @@ import { type Profile, profiles } from '../../../../model/profile.ts';
 import { configOf } from '../../../../model/replication/config.ts';
 import { configItems, parsed } from '../../../../model/replication/configItems.ts';
 import type { Config } from '../../../../model/replication/state.ts';
-import { copyWith } from '../../../../model/util/copyWith.ts';
 import { idsOf } from '../words.ts';
 import { backendsIn, backendsSheet, disksIn, heardAtMs, heldBy, type SeenBackend, type SeenDisk } from './backends.ts';
 import { type Catalog, catalogIn } from './homes.ts';
@@ -107,11 +106,14 @@ function settingsIn(sheets: readonly Sheet[]): ReadonlyMap<string, Row> {
 }
 
 function configWith(profile: Profile, settings: ReadonlyMap<string, Row>): Config {
-  return configItems.reduce((config, { name, type, least, isOurs, change }) => {
+  let config = configOf(profile);
+  for (const { name, type, least, isOurs, change } of configItems) {
     const text = settings.get(name)?.word('Value');
     const value = text === undefined || isOurs ? undefined : parsed(type, text);
-    return value === undefined || Number(value) < Math.max(0, least) ? config : copyWith(config, change(config, value));
-  }, configOf(profile));
+    if (value === undefined || Number(value) < Math.max(0, least)) continue;
+    config = { ...config, ...change(config, value) };
+  }
+  return config;
 }
 
 /** The value of a setting, as it was shown or by default. */

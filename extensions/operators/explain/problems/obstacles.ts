@@ -14,13 +14,7 @@ import * as ask from '../questions.ts';
 
 /** What the tasks of a tablet say stands in their way. `other`: a reason that only the replicas can make sense of. */
 export type ObstacleKind =
-  | (typeof reasons)[number][0]
-  | 'overdue'
-  | 'timeouts'
-  | 'failures'
-  | 'location'
-  | 'other'
-  | 'none';
+  (typeof reasons)[number][0] | 'overdue' | 'timeouts' | 'failures' | 'location' | 'other' | 'none';
 
 /** The kinds that come from clones. No state of the frontend predicts them. */
 export const ofClones: readonly ObstacleKind[] = ['overdue', 'timeouts', 'failures'];

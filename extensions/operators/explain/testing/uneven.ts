@@ -5,6 +5,7 @@ import { type Backend, type Disk, isAvailable, type State } from '../../../../mo
 import { initialState } from '../../../../model/replication/step.ts';
 import { roomOf, usedShareOf } from '../../../../model/replication/usage.ts';
 import type { Command } from '../../../../model/scenario.ts';
+import { sample } from '../../../../properties/fastCheck.ts';
 import type { Explanation } from '../explain.ts';
 import type { Cause, Problem, Remedy } from '../problem.ts';
 import { commandsOf, minutes, played } from './reference.ts';
@@ -60,7 +61,7 @@ function stateOf(layout: Layout, { disks, isSsd, before = [], after = [], filled
   const start = played(initialState(profiles[profile], { backends: specs }), [...before, minutes(1)]);
   const partitions = Array.from({ length: layout.partitions }, (_, nth) => `p${nth}`);
   const filled = (rowBytes: number): State => {
-    const choices = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
+    const choices = sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
     const table = { table: 't1', replicationNum, partitions, buckets: TABLETS / partitions.length, rowBytes };
     const loading: readonly Command[] = [
       { do: 'createTable', ...table },

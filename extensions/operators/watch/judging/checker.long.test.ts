@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { allCapabilities, type Observation, type SyncSession } from '../../../../adapters/adapter.ts';
 import { type Behaviour, memoryAdapter } from '../../../../adapters/memory.ts';
@@ -18,6 +17,7 @@ import type { Overview } from '../../../../model/views/overview.ts';
 import { statisticView } from '../../../../model/views/replication.ts';
 import type { Unlisted } from '../../../../model/views/unlisted.ts';
 import { decodeRow } from '../../../../model/views/view.ts';
+import { sample } from '../../../../properties/fastCheck.ts';
 import { Folders } from '../../../../properties/questions/index.ts';
 import { judgeLooks, observerProperties } from './checker.ts';
 
@@ -101,7 +101,7 @@ function scenariosOf(profile: Profile, suite: string): readonly Scenario[] {
   const capabilities = new Set(allCapabilities);
   const scenarios =
     drawn.get(key) ??
-    fc.sample(new ScenarioArbitrary({ profile, suite, length: 150, capabilities }), { seed: 7, numRuns: mostRuns });
+    sample(new ScenarioArbitrary({ profile, suite, length: 150, capabilities }), { seed: 7, numRuns: mostRuns });
   drawn.set(key, scenarios);
   return scenarios;
 }

@@ -157,7 +157,7 @@ describe('an FE that is down', () => {
   test('answers nothing but procedures', async () => {
     await enter();
     await client.query('CALL chaos.crash_frontend()');
-    for (const sql of ['SHOW DATABASES', 'SELECT 1', on, 'SET NAMES utf8mb4']) {
+    for (const sql of ['SHOW DATABASES', 'SELECT 1', on, 'SET autocommit = 1']) {
       expect(await client.refusal(sql)).toMatch(/^1053 08S01 The FE is down/);
     }
     await client.query('CALL chaos.now()');

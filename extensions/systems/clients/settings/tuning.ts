@@ -7,12 +7,7 @@ export type Settings = Readonly<Record<string, string>>;
 
 /** What can lie behind a violation, as far as a setting can help. */
 export type Weakness =
-  | 'unsynced writes'
-  | 'too few copies'
-  | 'discarded log'
-  | 'slow failover'
-  | 'stale reads'
-  | 'lost updates';
+  'unsynced writes' | 'too few copies' | 'discarded log' | 'slow failover' | 'stale reads' | 'lost updates';
 
 /** A node as it was found running. */
 export interface RunningNode {

@@ -196,7 +196,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const request = { method: 'isReceivingCopy', node, kept: (value: boolean) => ({ value }) };
     const ask = async (): Promise<boolean> => (await driver.isReceivingCopy?.(node)) === true;
     const endMs = performance.now() + run.settleMs;
-    for (let readMs = performance.now(); performance.now() < endMs && !run.isFailing; ) {
+    for (let readMs = performance.now(); performance.now() < endMs && !run.isFailing;) {
       if (await run.attempt(request, ask, liveness.patienceMs)) return;
       // A read of everything is slow, and must not let the copy pass unseen.
       if (performance.now() > readMs + durations.outages.copyReadMs) {

@@ -104,7 +104,7 @@ export class Waits<Driver extends Store> {
     const { client, run } = this;
     const { values } = client;
     await this.expect('readValue', async (ms) => {
-      for (let answer: unknown = 'ok'; values.due.length === 0 && answer === 'ok'; ) answer = await client.write(ms);
+      for (let answer: unknown = 'ok'; values.due.length === 0 && answer === 'ok';) answer = await client.write(ms);
       return (await values.sample(ms)) !== undefined;
     });
     const isStored = async () => (await values.sample(run.settleMs)) === 'intact';

@@ -19,9 +19,7 @@ export interface Exit {
 
 /** How a wait has ended. */
 export type WaitResult =
-  | { readonly is: 'done' }
-  | { readonly is: 'late' }
-  | { readonly is: 'exited'; readonly exit: Exit };
+  { readonly is: 'done' } | { readonly is: 'late' } | { readonly is: 'exited'; readonly exit: Exit };
 
 /** The user has asked for crash points, and gets no verdict without them. */
 export class Unjudgeable extends DriverError {

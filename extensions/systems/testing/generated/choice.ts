@@ -81,7 +81,7 @@ export function choose(stores: readonly (readonly ScenarioTrial[])[]): readonly 
     trials.some((each) => each.name === name && each.catches);
   const worthOf = ({ name, flaws }: Chosen): number => flaws / (costs.get(name) ?? 1);
   const chosen: Chosen[] = [];
-  for (let left = stores; ; ) {
+  for (let left = stores; ;) {
     const gains = names.map((name) => ({ name, flaws: left.filter((trials) => isCaughtBy(trials, name)).length }));
     const [best] = gains.sort((one, other) => worthOf(other) - worthOf(one));
     if (best === undefined || best.flaws === 0) return chosen;

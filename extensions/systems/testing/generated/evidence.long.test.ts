@@ -192,7 +192,7 @@ test('a loss that was seen is a violation, and a sound store is never accused', 
     seen.sound += Number(!hasBroken);
     seen.tooSlow += Number(report.findings.some(({ failure }) => failure.isGrave && !hasBroken));
   });
-  await fc.assert(property, { seed: testSeed, numRuns, unbiased: true, endOnFailure: true });
+  await fc.assert(property, { seed: testSeed, numRuns, plugins: [fc.unbiased()], endOnFailure: true });
   console.info(`among ${numRuns} runs: ${JSON.stringify(seen)}`);
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });

@@ -12,7 +12,7 @@ import { judgeTimed } from './timed/judge.ts';
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 300 : 10));
 /** Default runs take three times as long as the scenarios of the table. They add the rows of brief and of mixed faults. */
 const isDefaultRun = process.env.TABLETPROOF_TEST_DEFAULT_RUNS === '1';
-const sampling = { seed: testSeed, numRuns, unbiased: true, endOnFailure: true };
+const sampling = { seed: testSeed, numRuns, plugins: [fc.unbiased()], endOnFailure: true };
 /** One test judges all stores, so its limit grows with their number. */
 const limit = { timeout: numRuns * 120_000 };
 /** A file that gets a line of JSON for each store. */

@@ -31,7 +31,7 @@ const CHECKPOINT = 'PRAGMA wal_checkpoint(TRUNCATE)';
 /** A client reads the header and the schema in fewer calls than this. A copy of the file reads it in one. */
 const READS_BEFORE_CHANGE = 6;
 
-/** Uses the program `sqlite3`, since Node.js 20 has no SQLite of its own. */
+/** Uses the program `sqlite3`, so that the database is written by the release that the job reads it with. */
 export class SqliteSource implements JobSource {
   readonly variables: Variables;
   readonly faults = ['missing', 'changing'] as const;
