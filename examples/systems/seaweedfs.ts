@@ -33,7 +33,8 @@ export default async function open(): Promise<Replicated> {
   await Promise.all(nodes.map(start));
 
   const client = await s3Client({ nodes: [], entry: ['s3'], addresses: port, ...keys, timeoutMs: 8000 });
-  const operations = await client.prepare();
+  // Only the filer records a deletion, and it is no node. So the quorum cannot be demanded for keys that change.
+  const { putKey: _put, deleteKey: _delete, readKeys: _read, ...operations } = await client.prepare();
   await retry(() => shell('fs.configure -locationPrefix=/buckets/tabletproof/ -fsync -apply'));
   return {
     ...operations,
