@@ -67,11 +67,11 @@ function idsOf(tests: readonly Told[]): readonly string[] {
 describe('conformance()', () => {
   test('passes for the reference, and shares properties out between shards', () => {
     const balancing = propertiesOf(['balancing']);
+    expect(testsOf('reference', 'failed')).toEqual([]);
     // So few runs may give LB-11 nothing to judge.
     const skipped = idsOf(testsOf('reference', 'skipped'));
     expect(skipped.filter((id) => id !== 'LB-11')).toEqual([]);
     expect(testsOf('reference', 'passed')).toHaveLength(Math.ceil(balancing.length / 2) + 2 - skipped.length);
-    expect(testsOf('reference', 'failed')).toEqual([]);
   });
 
   test('fails for what a planted fault breaks, with a trace and a fixture that can be replayed', async () => {

@@ -105,12 +105,12 @@ function expectTold(judged: () => Findings | undefined): void {
   let hasFailed = false;
   afterEach(({ task }) => {
     hasFailed ||= task.result?.state === 'fail';
-  });
+  }, NO_TIMEOUT);
   afterAll(() => {
     const findings = judged();
     const text = hasFailed || findings?.result.bailed !== true ? '' : findingsText(findings, () => true);
     if (text !== '') throw new Violation(text);
-  });
+  }, NO_TIMEOUT);
 }
 
 /**
