@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
@@ -51,8 +51,8 @@ export default (profile) => memoryAdapter(profile, ${behaviour}, 'mine');
 
 /** How many of the tests in the project pass and fail. */
 function runTests(): readonly [passed: number, failed: number] {
-  const { said } = node(join(modules, 'vitest', 'vitest.mjs'), 'run', '--reporter=json');
-  const { numPassedTests, numFailedTests } = JSON.parse(said);
+  node(join(modules, 'vitest', 'vitest.mjs'), 'run', '--reporter=json', '--outputFile=told.json');
+  const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(join(folder, 'told.json'), 'utf8'));
   return [numPassedTests, numFailedTests];
 }
 

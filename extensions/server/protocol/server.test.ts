@@ -146,14 +146,14 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
     test('text rows of every type', { tags: 'long' }, async () => {
       expect(await query('ONE')).toEqual([{ 1: 1 }]);
       expect(await query('EMPTY')).toEqual([]);
-      expect(await query('TYPES')).toEqual(typedRows());
+      expect(await query('TYPES')).toEqual(typedRows('2024-01-02 03:04:05'));
     });
 
     test('binary rows of every type', async () => {
       expect(await execute('ONE')).toEqual([[1]]);
       expect(await execute('EMPTY')).toEqual([]);
       const rows = await connected(async (connection) => (await connection.execute('TYPES'))[0]);
-      expect(rows).toEqual(typedRows());
+      expect(rows).toEqual(typedRows('2024-01-02 03:04:05.000000'));
     });
 
     test('5000 rows', async () => {
@@ -260,7 +260,8 @@ describe.each(transports)('%s, TLS %s', (plugin, secure) => {
   });
 });
 
-function typedRows(): Record<string, unknown>[] {
+/** @param wholeSecond as the client shows it. In binary rows, it adds the digits that the column has. */
+function typedRows(wholeSecond: string): Record<string, unknown>[] {
   return [
     {
       i: -42,
@@ -268,7 +269,7 @@ function typedRows(): Record<string, unknown>[] {
       d: 1.5,
       s: 'ünï 😀',
       n: null,
-      at: '2024-01-02 03:04:05.000000',
+      at: wholeSecond,
       day: '2024-01-02 00:00:00',
       empty: '',
     },

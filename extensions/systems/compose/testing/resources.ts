@@ -9,7 +9,7 @@ const linesOf = (program: string, words: string): readonly string[] =>
 /** @param gigabytes loop devices belong to the whole machine, so each test gives its disks a size of their own. */
 export function resourcesWith(gigabytes: number) {
   const disks = linesOf('losetup', '--list --noheadings --raw --output NAME,BACK-FILE').filter((line) => {
-    const [, name, file] = /^\/dev\/(\w+) \/(?:images\/)?(disk\d+|trial)\b/.exec(line) ?? [];
+    const [, name, file] = /^\/dev\/(\w+) \/(?:images\/)?(?:tabletproof-[\w-]+-)?(disk\d+|trial)\b/.exec(line) ?? [];
     if (file === undefined) return false;
     return file === 'trial' || Number(readFileSync(`/sys/block/${name}/size`, 'utf8')) * 512 === gigabytes * 2 ** 30;
   });
