@@ -32,6 +32,7 @@ const unpackers: Readonly<Record<string, string>> = {
 };
 
 const COMPRESSED = /\.(t?gz|zst|xz|bz2)$/;
+const ASSIGNMENT = /^\s*(?:export |local )?(\w+)=(?:"(.*)"|(\S+))\s*$/;
 
 /** An ending without its compression. */
 const formatOf = (ending: string): string => ending.replace('.tgz', '.tar').replace(COMPRESSED, '');
@@ -51,17 +52,27 @@ function endingsIn(script: string): readonly string[] {
   ];
 }
 
-/**
- * The command of a script that writes a compressed dump, with the values of its variables, if there is one. The same
- * script often archives the application's files too, into another folder and with another ending.
- */
-function dumpIn({ script, job }: BackupSite): string | undefined {
+/** The commands of a script, with the values that the script itself or the service has given to their variables. */
+function commandsIn({ script, job }: BackupSite): readonly string[] {
+  const values = new Map(Object.entries(job.variables));
   const commands = script
     .replace(/^\s*#.*/gm, '')
     .replace(/([|\\])\s*\n/g, '$1 ')
     .split(/&&|[;\n]/);
-  const dump = commands.find((each) => /dump(all)?\b.*\|.*>/.test(each) && COMPRESSED.test(endingsIn(each)[0] ?? ''));
-  return dump?.replace(/\$\{?(\w+)\}?/g, (variable, name: string) => job.variables[name] ?? variable);
+  return commands.map((written) => {
+    const command = written.replace(/\$\{(\w+)\}|\$(\w+)/g, (all, braced, bare) => values.get(braced ?? bare) ?? all);
+    const [, name, quoted, bare] = ASSIGNMENT.exec(command) ?? [];
+    if (name !== undefined) values.set(name, quoted ?? bare ?? null);
+    return command;
+  });
+}
+
+/**
+ * The command of a script that writes a compressed dump, if there is one. The same script often archives the
+ * application's files too, into another folder and with another ending.
+ */
+function dumpIn(site: BackupSite): string | undefined {
+  return commandsIn(site).find((each) => /dump(all)?\b.*\|.*>/.test(each) && COMPRESSED.test(endingsIn(each)[0] ?? ''));
 }
 
 /** The command that prints a backup with one of these endings as plain text. */
@@ -71,9 +82,12 @@ function unpackerOf(endings: readonly string[]): string {
   return `case $SNAPSHOT in ${endings.map((ending) => `*${ending}) ${commandFor(ending)} ;;`).join(' ')} esac`;
 }
 
-function namedWith(endings: readonly string[]): string {
+/** The archives of a script may lie beside its dumps, and `*.gz` would take them in. */
+function namedWith(endings: readonly string[], script: string): string {
   const tests = endings.map((ending) => `-name '*${ending}'`).join(' -o ');
-  return endings.length === 1 ? tests : `\\( ${tests} \\)`;
+  const archives = endings.map((ending) => `.tar${ending}`).filter((ending) => script.includes(ending));
+  const exceptions = archives.map((ending) => ` ! -name '*${ending}'`).join('');
+  return (endings.length === 1 ? tests : `\\( ${tests} \\)`) + exceptions;
 }
 
 /** The mount of the backup service that has the node's data. */
@@ -187,7 +201,7 @@ export function restoringFor(site: BackupSite): { readonly list: string; readonl
   const [ending = ''] = endings;
   const folder = folderOf(site);
   const isFolderDump = /\bmongodump\b/.test(script) && ending === '';
-  const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f ${namedWith(endings)}`;
+  const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f ${namedWith(endings, script)}`;
   const list = folder === undefined ? '' : `find ${shellWord(folder)} ${pattern} ! -name '.*'`;
   const unpack = unpackerOf(endings);
   const shared = sharedMount(site);

@@ -233,3 +233,14 @@ test("a script that also archives the application's files has its dumps listed",
   const volumes = [...(backup.volumes ?? []), volume('out', '/out')];
   expect(blockFor({ db, backup: { ...backup, volumes } }).backup.list).toMatch(/^find \/out -type f -name '\*\.gz'/);
 });
+
+test('a dump whose name the script first puts into a variable is told from the archive beside it', () => {
+  const script = [
+    'rows="$OUT/db-$(date +%F).gz"',
+    'pg_dump | gzip >"$rows.part" && mv "$rows.part" "$rows"',
+    'tar -czf "$OUT/files-$(date +%F).tar.gz" /srv',
+  ].join('\n');
+  const { list, restore } = blockFor({ db, backup: withScript('postgres', script, { OUT: '/backups' }) }).backup;
+  expect(list).toBe("find /backups -type f -name '*.gz' ! -name '*.tar.gz' ! -name '.*'");
+  expect(restore).toMatch(/^gunzip -c "\$\$SNAPSHOT" \| psql/);
+});
