@@ -15,7 +15,7 @@ const namesOf = (endpoints: readonly ServicePort[]) => endpoints.map(({ name }) 
 export function openClient(stack: Stack, { leader, failover }: WriteRoles): Promise<OpenClient> {
   const { protocol, block, login, nodeEndpoints, entry, locators } = stack.blueprint.runbooks.whole;
   const { user, password, database } = login;
-  const servers = { nodes: namesOf(nodeEndpoints), entry: namesOf(entry), addresses: stack.ports };
+  const servers = { nodes: namesOf(nodeEndpoints), entry: namesOf(entry), addresses: stack.addresses };
   const isInUse = (server: string) => stack.has(serviceIn(server));
   return protocol.open(
     { ...block, ...servers, isInUse, leader, failover, user, password, database },

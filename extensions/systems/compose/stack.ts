@@ -18,10 +18,11 @@ import { Shell } from '../../host/containers/shell.ts';
 import { durations } from '../../host/durations.ts';
 import type { Running } from '../../host/processes/output.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
+import type { Address } from '../clients/client.ts';
 import type { Launch } from '../clients/protocol.ts';
 import { within } from '../history/run.ts';
 import type { Obstacles } from './abilities.ts';
-import { GATE, gatePorts } from './copy/gate.ts';
+import { bridgedAddress, GATE, gatePorts } from './copy/gate.ts';
 import { missingFiles } from './copy/notes.ts';
 import { heldServices, holderOf, namesOf, type Rewritten, rewrite } from './copy/rewrite.ts';
 import type { Disk, Storage } from './copy/storage.ts';
@@ -70,8 +71,8 @@ const disksOf = (service: string, { disks }: Storage): readonly Disk[] => disks.
 const exitOf = (node: string, code: number): Exit => ({ node, text: `${node} ended with exit code ${code}` });
 
 export class Stack implements Resource {
-  /** By the names of the client's endpoints, their ports on 127.0.0.1. */
-  readonly ports: Record<string, number> = {};
+  /** By the names of the client's endpoints, where the gate relays them. */
+  readonly addresses: Record<string, Address> = {};
   readonly firewall = new Firewall((node) => this.server(node).isStopped);
   readonly revivals = new Revivals(async (service) => {
     const container = await this.containerOf(service);
@@ -136,7 +137,7 @@ export class Stack implements Resource {
     for (const service of later) this.#absent.add(service);
     await this.#up({ ...this.#file, services: without(this.#file.services, later) });
     await Promise.all([
-      this.#findPorts(),
+      this.#findAddresses(),
       ...cluster.nodes.map((node) => this.#takeOver(node)),
       ...heldServices(whole).map((service) => this.#findNetwork(service)),
     ]);
@@ -391,11 +392,12 @@ export class Stack implements Resource {
     this.#servers.set(node, server);
   }
 
-  async #findPorts(): Promise<void> {
+  async #findAddresses(): Promise<void> {
     const gate = await this.containerOf(GATE);
-    const { Ports } = (await persistently(() => gate.inspect())).NetworkSettings;
+    const { Ports, Networks } = (await persistently(() => gate.inspect())).NetworkSettings;
+    const host = bridgedAddress(Object.values(Networks));
     for (const [{ name }, port] of gatePorts(this.blueprint.runbooks.whole))
-      this.ports[name] = Number(Ports[`${port}/tcp`]?.[0]?.HostPort);
+      this.addresses[name] = host === undefined ? Number(Ports[`${port}/tcp`]?.[0]?.HostPort) : `${host}:${port}`;
   }
 
   async #findNetwork(service: string): Promise<void> {

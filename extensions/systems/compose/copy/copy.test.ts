@@ -9,7 +9,7 @@ import type { Mount, Service } from '../file/project.ts';
 import { isRestarted } from '../file/restartPolicy.ts';
 import { clusterOf } from '../testing/projects.ts';
 import { staysEmpty, unmountedDataOf } from './dataFolders.ts';
-import { GATE } from './gate.ts';
+import { bridgedAddress, GATE } from './gate.ts';
 import { missingFiles, notesOn } from './notes.ts';
 import { fixedNetworks, holderOf, rewrite } from './rewrite.ts';
 import { storageFor } from './storage.ts';
@@ -224,4 +224,12 @@ test.each<[string, Record<string, string>, string, boolean]>([
 test('a capability to read any file is replaced by one that stays within the container', () => {
   const { a } = rewritten(clusterOf({ a: { cap_add: ['CHOWN', 'CAP_DAC_READ_SEARCH'] } })).services;
   expect(a?.cap_add).toEqual(['CHOWN', 'DAC_OVERRIDE']);
+});
+
+test("the client uses the gate's own address only where that very bridge is on this machine", () => {
+  const closed = { NetworkID: 'a'.repeat(64), Gateway: '172.18.0.1', IPAddress: '172.18.0.2' };
+  const outer = { NetworkID: 'b'.repeat(64), Gateway: '172.19.0.1', IPAddress: '172.19.0.2' };
+  const bridges = { 'br-aaaaaaaaaaaa': [{ address: 'fe80::1' }], 'br-bbbbbbbbbbbb': [{ address: '172.19.0.1' }] };
+  expect(bridgedAddress([closed, outer], bridges)).toBe('172.19.0.2');
+  expect(bridgedAddress([closed, outer], { eth0: [{ address: '172.19.0.1' }] })).toBeUndefined();
 });

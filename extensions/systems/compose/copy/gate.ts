@@ -3,6 +3,7 @@
  * publishes no port of a closed network.
  */
 
+import { networkInterfaces } from 'node:os';
 import type { DeclaredCluster, ServicePort } from '../file/cluster.ts';
 import type { Service } from '../file/project.ts';
 
@@ -25,6 +26,27 @@ export function gatePorts({
   locators,
 }: DeclaredCluster): readonly (readonly [ServicePort, number])[] {
   return [...nodeEndpoints, ...entry, ...locators].map((endpoint, nth) => [endpoint, FIRST_PORT + nth]);
+}
+
+/** The gate's place in one network, as the engine tells it. */
+interface Joined {
+  readonly NetworkID: string;
+  readonly Gateway: string;
+  readonly IPAddress: string;
+}
+
+/**
+ * The gate's own address, if this machine has an address on its bridge. A published port leads through a further relay
+ * of Docker's, which takes processor time from the servers at each call. Where the engine is rootless or runs in a
+ * virtual machine, that address could belong to another host, so only the published port will do.
+ */
+export function bridgedAddress(
+  networks: readonly Joined[],
+  interfaces: NodeJS.Dict<readonly { readonly address: string }[]> = networkInterfaces(),
+): string | undefined {
+  const isBridgedHere = ({ NetworkID, Gateway }: Joined) =>
+    interfaces[`br-${NetworkID.slice(0, 12)}`]?.some(({ address }) => address === Gateway);
+  return networks.find(isBridgedHere)?.IPAddress;
 }
 
 /** For a service in several networks, the name that stands for its address in each of them. */
