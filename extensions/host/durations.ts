@@ -138,6 +138,8 @@ export const durations = {
     startMs: 200_000,
     /** From then on, nothing in a log counts as progress of a start. */
     longestStartMs: 1_200_000,
+    /** A replaced node may initialise for as long as its copy took to start, within the time for an operator's work. */
+    initialiseAgainMs: (startMs: number, settleMs: number) => Math.min(startMs, 3 * settleMs),
     /** How long a node that keeps ending, or is unhealthy, waits for other services that say nothing new. */
     forOthersMs: 60_000,
     /** How often the logs are read during a start. */

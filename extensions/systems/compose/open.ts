@@ -35,7 +35,7 @@ import { firstStartFaultOn } from './interruptedStart.ts';
 import { ComposeOperator } from './operator.ts';
 import { designOf, settlingOf, votingOf, watchingForFailover } from './roles.ts';
 import type { Blueprint, Materials, Stack } from './stack.ts';
-import { expectJoined, patiently, runSetup } from './startup.ts';
+import { awaitInitialised, expectJoined, patiently, runSetup } from './startup.ts';
 
 const asTargetError = (error: unknown) => Promise.reject(new TargetError('unable', messageOf(error)));
 
@@ -116,11 +116,17 @@ function lackingMembers({ block }: DeclaredCluster): Readonly<Record<string, str
   };
 }
 
-/** What an operator does: replace a node, and repair. */
-function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient) {
-  const { block, setup, repair } = stack.blueprint.cluster;
+/**
+ * What an operator does: replace a node, and repair.
+ * @param firstStartMs how long a node may initialise an empty disk.
+ */
+function operatorOf(stack: Stack, { client, beforeReplacing }: OpenClient, firstStartMs: number) {
+  const { block, setup, repair, protocol, nodeEndpoints } = stack.blueprint.cluster;
   async function replace(node: string): Promise<void> {
     await stack.recreate(node, await beforeReplacing?.(node));
+    const hasEnded = () => stack.isClosed || stack.server(node).ends > 0;
+    if (protocol.hasSlowFirstStart && nodeEndpoints.some(({ name }) => name === node))
+      await awaitInitialised(client, node, firstStartMs, hasEnded);
     await runSetup(
       stack,
       client,
@@ -198,6 +204,7 @@ function notesOnFiles({ storage, obstacles }: Blueprint): readonly string[] {
 
 async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen']): Promise<ComposeDriver> {
   Scope.host()?.leave('containers');
+  const beganMs = performance.now();
   const { stack, notes: ofStart } = await start();
   const { blueprint } = stack;
   const { cluster, storage } = blueprint;
@@ -226,7 +233,7 @@ async function openCopy(start: () => Promise<Started>, seen: ComposeSystem['seen
     ...(assumedLeader !== undefined &&
       watchingForFailover(stack, opened.client, assumedLeader, faults, () => operator.hasBegun)),
     ...firstStartFaultOn(stack),
-    ...operatorOf(stack, opened),
+    ...operatorOf(stack, opened, durations.compose.initialiseAgainMs(performance.now() - beganMs, settling.settleMs)),
     ...operator.members,
     unavailable: { ...lackingMembers(cluster), ...catchUp.unavailable, ...faults.unavailable },
     ...(quorum !== undefined && { quorum }),

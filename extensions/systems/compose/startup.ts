@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { durations } from '../../host/durations.ts';
 import { type Client, NoRole, type Operations } from '../clients/client.ts';
+import { within } from '../history/run.ts';
 import type { Command } from './file/block.ts';
 import type { DeclaredCluster } from './file/cluster.ts';
 import { withoutPasswords } from './file/secrets.ts';
@@ -112,13 +113,34 @@ export async function patiently<Result>(stack: Stack, what: string, step: () => 
   }
 }
 
+/** Rejects while the node's server is not up. One that refuses the account, or has no role yet, is up. */
+function expectAnswer(client: Pick<Client, 'leads'>, node: string): Promise<boolean> {
+  const isAnswer = (error: unknown) => error instanceof NoRole || classified(error) instanceof Lasting;
+  return client.leads(node).catch((error: unknown) => isAnswer(error) || Promise.reject(error));
+}
+
+/**
+ * Gives a node with an empty disk up to `ms` to answer. An image first builds its data folder and runs its scripts,
+ * which can take longer than the deadline for catching up. A node that stays silent is left to that deadline.
+ */
+export async function awaitInitialised(
+  client: Pick<Client, 'leads'>,
+  node: string,
+  ms: number,
+  hasEnded: () => boolean,
+): Promise<void> {
+  const endMs = performance.now() + ms;
+  while (performance.now() < endMs && !hasEnded()) {
+    if ((await within(endMs - performance.now(), () => expectAnswer(client, node))).is === 'answered') return;
+    await sleep(durations.compose.pollMs);
+  }
+}
+
 /** Runs commands in order. Each waits until its service answers, if that is a node, and is repeated if it fails. */
 export async function runSetup(stack: Stack, client: Client, commands: readonly Command[]): Promise<void> {
   const { nodeEndpoints } = stack.blueprint.cluster;
   // The command may be the one that creates the account, or gives the node its role.
-  const isAnswer = (error: unknown) => error instanceof NoRole || classified(error) instanceof Lasting;
-  const answers = (node: string) =>
-    client.leads(node).catch((error: unknown) => isAnswer(error) || Promise.reject(error));
+  const answers = (node: string) => expectAnswer(client, node);
   // A command may need another node, which can be slower to start than its own.
   async function fail(error: unknown): Promise<never> {
     if (nodeEndpoints.length === 0) throw new Lasting(messageOf(error), durations.compose.unknownStartMs);
