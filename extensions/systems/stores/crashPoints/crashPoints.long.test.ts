@@ -185,7 +185,8 @@ describe.skipIf(await straceObstacle())('crash points', () => {
       };
       return { ...driver, crashPoints };
     };
-    const { violations } = await play(open, [stepOf(TO_A_FINDING)]);
+    // The search goes on after its finding, which may come before any state in which a has lost something.
+    const { violations } = await play(open, [stepOf({})]);
     expect(violations).toMatchObject([{ message: expect.stringMatching(/^on b, .*: b does not start/) }]);
     expect([blamed.usually.has('a'), [...blamed.ifRefusing], refusing[0]]).toEqual([true, ['b'], 'b']);
   });
