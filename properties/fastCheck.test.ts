@@ -16,5 +16,7 @@ test.each<Sampling>([
 
 test('each property is awaited, or its test would pass without it', () => {
   const search = ['grep', '--line-number', '--extended-regexp', '^ *fc\\.assert\\(', '--', ':/*.ts', ':/*.md'];
-  expect(spawnSync('git', search, { cwd: import.meta.dirname, encoding: 'utf8' }).stdout).toBe('');
+  const { status, stdout } = spawnSync('git', search, { cwd: import.meta.dirname, encoding: 'utf8' });
+  // Only this exit code says that git has searched, and has found nothing.
+  expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
 });
