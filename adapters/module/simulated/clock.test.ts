@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { NoAnswer } from '../../adapter.ts';
@@ -104,7 +104,7 @@ test('time passes for code that polls without a delay', async () => {
   expect(endMs).toBe(6);
 });
 
-test('a call that nothing wakes has no answer, with or without other timers', async () => {
+test('a call that nothing wakes has no answer, with or without other timers', { tags: 'long' }, async () => {
   const never = () => new Promise(() => undefined);
   await expect(simulated(never)).rejects.toThrow(NoAnswer);
   await expect(simulated(() => Promise.all([never(), setInterval(() => undefined, 60_000)]))).rejects.toThrow(
@@ -118,30 +118,4 @@ test('Temporal tells the simulated time', async () => {
     return Temporal.Now.instant().toString();
   });
   expect(told).toBe('2024-01-01T00:00:05Z');
-});
-
-test.each([
-  ['reads a real file', () => readFile(new URL(import.meta.url))],
-  ['asks for the size of one', () => stat(new URL(import.meta.url))],
-  ['computes a digest', () => crypto.subtle.digest('SHA-256', new Uint8Array(9))],
-])('the clock stands still while a call %s', async (_, work: () => Promise<unknown>) => {
-  const tookMs = await simulated(async () => {
-    setInterval(() => undefined, 1);
-    await work();
-    return performance.now();
-  });
-  expect(tookMs).toBe(0);
-});
-
-test('a real timer that ends meanwhile does not hide that a call reads a file', async () => {
-  let hasFired = false;
-  setTimeout(() => {
-    hasFired = true;
-  }, 1);
-  const reading = simulated(async () => {
-    do await readFile(new URL(import.meta.url));
-    while (!hasFired);
-    return readFile(new URL(import.meta.url), 'utf8');
-  });
-  await expect(reading).resolves.toContain('hasFired');
 });

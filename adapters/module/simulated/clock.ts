@@ -30,8 +30,10 @@ const TIMERS_OF_A_TURN = 5_000;
 /** Code that polls by `setImmediate` would keep time from ever passing. After so many of those a millisecond is over. */
 const IMMEDIATES_OF_A_MS = 100;
 const LONGEST_DELAY_MS = 2 ** 31 - 1;
-/** How long the clock stands still for real I/O. */
+/** How long the clock stands still for real work. */
 const REAL_PATIENCE_MS = 5_000;
+/** A call that seems to hang gets so much real time, since it may wait for real work that cannot be seen. */
+const LAST_CHANCE_MS = 1_000;
 
 const realNextTick = process.nextTick;
 
@@ -82,7 +84,12 @@ export class SimulatedClock {
       this.#ticksAsked += 1;
       realNextTick(...args);
     };
-    this.#replacements = [...replacements, [Math, 'random', () => this.#random()], [process, 'nextTick', nextTick]];
+    this.#replacements = [
+      ...replacements,
+      ...this.#realWork.replacements,
+      [Math, 'random', () => this.#random()],
+      [process, 'nextTick', nextTick],
+    ];
   }
 
   get nowMs(): number {
@@ -104,9 +111,12 @@ export class SimulatedClock {
   /** Does something with the user's code, for which this is the only clock. All other methods are for use within it. */
   async within<T>(work: () => Promise<T>): Promise<T> {
     await this.#enter();
-    this.#realWork.watch();
     try {
-      return await work();
+      return await this.#realWork.watch(async () => {
+        const result = await work();
+        if (this.#realWork.hasRequests) await this.#finishRequests();
+        return result;
+      });
     } finally {
       this.#realWork.stopWatching();
       this.#leave();
@@ -131,17 +141,17 @@ export class SimulatedClock {
     }
   }
 
-  /** Fires the next timer, if one is due by then. Otherwise that time has come, and the answer is undefined. */
-  async fire(untilMs: number, prepare?: Prepare): Promise<Timer | undefined> {
-    this.#fired += 1;
-    if (this.#fired % TIMERS_OF_A_TURN === 0) await this.#pause();
-    if (this.#isEnded) throw new TargetError('unable', 'the scenario is over');
-    const due = this.#nextDue(untilMs);
-    if (due === undefined) return undefined;
-    if (prepare !== undefined) await prepare(due.timer);
-    due.call();
-    await this.settle();
-    return due.timer;
+  /**
+   * Fires the next timer while no call waits, and lets the real work end that it begins.
+   *
+   * @returns false if no timer is due by then. That time has then come.
+   */
+  async pass(untilMs: number): Promise<boolean> {
+    if (this.#realWork.hasRequests) await this.#finishRequests();
+    if (this.#isPauseDue()) await this.#pause();
+    const timer = await this.#fire(untilMs);
+    if (this.#realWork.hasRequests) await this.#finishRequests();
+    return timer !== undefined;
   }
 
   /**
@@ -156,13 +166,20 @@ export class SimulatedClock {
   ): AsyncGenerator<Timer | undefined> {
     const startMs = this.nowMs;
     for (let count = 0; isWaiting(); count += 1) {
-      if (await this.#awaitRealWork(isWaiting)) yield undefined;
-      else {
-        const span = patience();
-        const timer = count < span.timers ? await this.fire(startMs + span.ms, prepare) : undefined;
-        if (timer === undefined) throw new NoAnswer(this.#whyNoAnswer(span));
-        yield timer;
+      if (this.#realWork.isUnderWay) {
+        await this.#standStill(() => isWaiting() && this.#realWork.isUnderWay);
+        yield undefined;
+        continue;
       }
+      if (this.#isPauseDue()) await this.#expectStuck(isWaiting, 0);
+      const span = patience();
+      const timer = count < span.timers ? await this.#fire(startMs + span.ms, prepare) : undefined;
+      if (timer === undefined) {
+        // Shrinking makes a call hang many more times, so only the first time is worth the wait.
+        if (span === fullPatience) await this.#expectStuck(isWaiting, LAST_CHANCE_MS);
+        throw new NoAnswer(this.#whyNoAnswer(span));
+      }
+      yield timer;
     }
   }
 
@@ -177,6 +194,35 @@ export class SimulatedClock {
     await this.settle();
     for await (const _ of this.whileWaiting(() => isWaiting));
     return answer;
+  }
+
+  /** Fires the next timer, if one is due by then. Otherwise that time has come, and the answer is undefined. */
+  async #fire(untilMs: number, prepare?: Prepare): Promise<Timer | undefined> {
+    this.#expectRunning();
+    this.#fired += 1;
+    const due = this.#nextDue(untilMs);
+    if (due === undefined) return undefined;
+    if (prepare !== undefined) await prepare(due.timer);
+    due.call();
+    await this.settle();
+    return due.timer;
+  }
+
+  #expectRunning(): void {
+    if (this.#isEnded) throw new TargetError('unable', 'the scenario is over');
+  }
+
+  /**
+   * Pauses for so much real time, and at least once.
+   *
+   * @throws TargetError if the call goes on meanwhile. Simulated time has then outrun real work that could not be seen.
+   */
+  async #expectStuck(isWaiting: () => boolean, forMs: number): Promise<void> {
+    const endMs = realNow() + forMs;
+    do {
+      await this.#pause(forMs === 0 ? eventLoopTurn : realPause);
+      if (!isWaiting() || this.#realWork.isUnderWay) throw realWorkError();
+    } while (realNow() < endMs && !this.#isEnded);
   }
 
   #whyNoAnswer(span: Span): string {
@@ -204,25 +250,28 @@ export class SimulatedClock {
     if (inForce === this) inForce = undefined;
   }
 
-  async #pause(): Promise<void> {
+  #isPauseDue(): boolean {
+    return (this.#fired + 1) % TIMERS_OF_A_TURN === 0;
+  }
+
+  async #pause(wait = eventLoopTurn): Promise<void> {
     this.#leave();
-    await eventLoopTurn();
+    await wait();
     if (!this.#isEnded) await this.#enter();
   }
 
-  /** Waits for real I/O that the call has begun, and says whether there was any. */
-  async #awaitRealWork(isWaiting: () => boolean): Promise<boolean> {
-    const isBusy = (): boolean => isWaiting() && !this.#isEnded && this.#realWork.isUnderWay;
-    if (!isBusy()) return false;
+  /** What follows on a request must run on this clock, so it cannot be left to the event loop. */
+  #finishRequests(): Promise<void> {
+    return this.#standStill(() => this.#realWork.hasRequests);
+  }
+
+  async #standStill(isBusy: () => boolean): Promise<void> {
     const endMs = realNow() + REAL_PATIENCE_MS;
     isAwaitingRealWork = true;
-    while (isBusy() && realNow() < endMs) await eventLoopTurn();
+    while (isBusy() && !this.#isEnded && realNow() < endMs) await eventLoopTurn();
     isAwaitingRealWork = false;
-    if (!isBusy()) return true;
-    throw new TargetError(
-      'unable',
-      'with fakeTimers, a command waits for real I/O or a real timer. Replace that by a stand-in that waits with setTimeout',
-    );
+    this.#expectRunning();
+    if (isBusy()) throw realWorkError();
   }
 
   #nextDue(untilMs: number): Due | undefined {
@@ -280,6 +329,13 @@ export class SimulatedClock {
   #forget(handle: unknown): void {
     if (this.#due.length > 0) this.#due = this.#due.filter(({ id }) => id !== Number(handle));
   }
+}
+
+function realWorkError(): TargetError {
+  return new TargetError(
+    'unable',
+    'with fakeTimers, the system waits for real I/O, a thread or a real timer. Replace that by a stand-in that waits with setTimeout',
+  );
 }
 
 function delayAsInNode(given: unknown): number {

@@ -4,7 +4,7 @@ import type { SimulatedClock } from './clock.ts';
 
 /** Fires all timers up to that time. */
 export async function passUntil(clock: SimulatedClock, untilMs: number): Promise<void> {
-  while ((await clock.fire(untilMs)) !== undefined);
+  while (await clock.pass(untilMs));
 }
 
 /**
@@ -21,7 +21,7 @@ export async function passChanges(
 ): Promise<boolean> {
   let gist = gistOf(await look());
   for (let left = changes; left > 0;) {
-    if ((await clock.fire(untilMs)) === undefined) return false;
+    if (!(await clock.pass(untilMs))) return false;
     const shown = await look();
     const earlier = gist;
     gist = gistOf(shown);

@@ -1,0 +1,159 @@
+import { execFile } from 'node:child_process';
+import { generateKeyPairSync, pbkdf2, pbkdf2Sync, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { close } from 'node:fs';
+import { open, readFile, stat } from 'node:fs/promises';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { createGzip, gzip, gzipSync, zstdCompress } from 'node:zlib';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { NoAnswer } from '../../adapter.ts';
+import { realSetImmediate, realSetTimeout } from '../../realTime.ts';
+import { SimulatedClock } from './clock.ts';
+import { passUntil } from './waits.ts';
+
+type Work = readonly [name: string, work: () => Promise<unknown>];
+
+declare const WebAssembly: { instantiate(bytes: Uint8Array): Promise<unknown> };
+
+const file = new URL(import.meta.url);
+const bytes = new Uint8Array(9);
+const emptyWasm = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0);
+const { transform } = await import('rolldown/utils');
+
+const requests: readonly Work[] = [
+  ['reads a real file', () => readFile(file)],
+  ['asks for the size of one', () => stat(file)],
+  ['opens and closes one', async () => (await open(file)).close()],
+  ['computes a digest', () => crypto.subtle.digest('SHA-256', bytes)],
+  ['generates a key', () => crypto.subtle.generateKey({ name: 'AES-GCM', length: 128 }, true, ['encrypt'])],
+  ['derives one', () => promisify(pbkdf2)('a', 'b', 1000, 8, 'sha256')],
+  ['draws random bytes', () => promisify(randomBytes)(8)],
+  ['compresses with gzip', () => promisify(gzip)(randomBytes(100_000))],
+  ['compresses with zstd', () => promisify(zstdCompress)(bytes)],
+  ['compresses a web stream', () => compressed(new Blob([bytes]).stream())],
+  ['compiles WebAssembly', () => WebAssembly.instantiate(emptyWasm)],
+  ['calls a native addon', () => transform('one.ts', 'const one: number = 1;')],
+  ['uses a copy of setImmediate', () => new Promise((resolve) => realSetImmediate(resolve))],
+];
+
+const waits: readonly Work[] = [
+  ['uses a copy of setTimeout', () => new Promise((resolve) => realSetTimeout(resolve, 5))],
+  ['runs a program', () => promisify(execFile)('true')],
+  ['runs a thread', () => once(new Worker('', { eval: true }), 'exit')],
+];
+
+function compressed(stream: ReadableStream): Promise<ArrayBuffer> {
+  return new Response(stream.pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
+}
+
+function answerOf<T>(clock: SimulatedClock, call: () => T | Promise<T>): Promise<T> {
+  return clock.within(() => clock.answerOf(call));
+}
+
+/** How much simulated time the work takes beside a timer that would let it race ahead. */
+function msOf(work: () => Promise<unknown>, clock = new SimulatedClock()): Promise<number> {
+  return answerOf(clock, async () => {
+    setInterval(() => undefined, 1);
+    await work();
+    return performance.now();
+  });
+}
+
+describe('the clock stands still', () => {
+  test.each([...requests, ...waits])('while a call %s', async (_, work) => {
+    expect(await msOf(work)).toBe(0);
+  });
+
+  test.each(requests)('while a timer of the system %s', async (_, work) => {
+    const clock = new SimulatedClock();
+    const endsMs: number[] = [];
+    await clock.within(async () => {
+      setInterval(() => work().then(() => endsMs.push(performance.now())), 1000);
+      await passUntil(clock, 2000);
+    });
+    expect(endsMs).toEqual([1000, 2000]);
+  });
+
+  test('for work that a call has begun, but does not await', async () => {
+    const clock = new SimulatedClock();
+    let firedMs: number | undefined;
+    const later = () => setTimeout(() => (firedMs = performance.now()), 500);
+    await answerOf(clock, () => void readFile(file).then(later));
+    await clock.within(() => passUntil(clock, 1000));
+    expect(firedMs).toBe(500);
+  });
+
+  test('for a stream that an earlier call has opened', async () => {
+    const clock = new SimulatedClock();
+    const stream = await answerOf(clock, () => createGzip().resume());
+    expect(await msOf(() => new Promise((resolve) => stream.write(bytes, resolve)), clock)).toBe(0);
+  });
+
+  test('for a file, although a real timer of other code ends meanwhile', async () => {
+    let hasFired = false;
+    setTimeout(() => (hasFired = true), 1);
+    const reading = async () => {
+      while (!hasFired) await readFile(file);
+      await readFile(file);
+    };
+    expect(await msOf(reading)).toBe(0);
+  });
+});
+
+describe('the clock goes on', () => {
+  const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+  test('after work that was done synchronously', async () => {
+    const work = () => {
+      gzipSync(bytes);
+      pbkdf2Sync('a', 'b', 1, 8, 'sha256');
+      generateKeyPairSync('ed25519');
+      return sleep(7);
+    };
+    expect(await msOf(work)).toBe(7);
+  });
+
+  test.each([
+    ['file', () => readFile(new URL('missing', file))],
+    ['request', () => promisify(close)(-1)],
+    ['digest', () => crypto.subtle.digest('unknown', bytes)],
+    ['stream', () => new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text()],
+  ])('after a %s that has failed', async (_, work: () => Promise<unknown>) => {
+    expect(await msOf(() => work().catch(() => sleep(7)))).toBe(7);
+  });
+
+  test('although other code sets a real timer while a call reads a file', async () => {
+    const { promise: isSet, resolve } = Promise.withResolvers();
+    setImmediate(() => {
+      const timer = realSetTimeout(() => undefined, 60_000);
+      resolve(timer);
+    });
+    onTestFinished(async () => clearTimeout(Number(await isSet)));
+    expect(await msOf(() => readFile(file).then(() => sleep(7)))).toBe(7);
+  });
+});
+
+describe('a call that seems to hang', { tags: 'long' }, () => {
+  test.each([
+    ['no', () => undefined],
+    ['many', () => setInterval(() => undefined, 1)],
+  ])('is no finding if it waits for real work that the kit cannot see, beside %s timers', async (_, setTimers) => {
+    const echo =
+      "const { parentPort } = process.getBuiltinModule('node:worker_threads'); parentPort.on('message', (m) => parentPort.postMessage(m))";
+    const pool = new Worker(echo, { eval: true });
+    onTestFinished(async () => void (await pool.terminate()));
+    await once(pool, 'online');
+    const asked = answerOf(new SimulatedClock(), () => {
+      setTimers();
+      pool.postMessage('ping');
+      return once(pool, 'message');
+    });
+    await expect(asked).rejects.toMatchObject({ fault: 'unable', message: expect.stringContaining('stand-in') });
+  });
+
+  test('is one if nothing wakes it in real time either', async () => {
+    const never = () => readFile(file).then(() => new Promise(() => undefined));
+    await expect(answerOf(new SimulatedClock(), never)).rejects.toThrow(NoAnswer);
+  });
+});
