@@ -8,4 +8,4 @@ export const EQUAL_RUNS = 300;
 export const UNEQUAL_RUNS = 6;
 
 /** The first runs of the default seed, which `certify` gives a stepped frontend unasked. `list.long.test.ts` ties them to the version. */
-export const scenarioList = { version: 3, runs: { replicas: EQUAL_RUNS + UNEQUAL_RUNS, sharedData: 40 } } as const;
+export const scenarioList = { version: 4, runs: { replicas: EQUAL_RUNS + UNEQUAL_RUNS, sharedData: 40 } } as const;

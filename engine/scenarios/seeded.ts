@@ -61,13 +61,9 @@ export function seededFor(seed: number, source: string, nth: number): Random {
   return sourceOf(chanceFor(seed, source, nth));
 }
 
-/**
- * The same, as arbitraries take it. The opening runs take the seed as it is. The gate's fixed list of scenarios begins with them, and
- * may change only together with a run on a real frontend.
- */
+/** The same, as arbitraries take it. */
 export function chanceFor(seed: number, source: string, nth: number): fc.Random {
-  const letters = source === 'opening' ? [] : [...source];
-  const own = letters.reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
+  const own = [...source].reduce((sum, letter) => scrambled(sum + letter.charCodeAt(0)), scrambled(seed));
   return chanceOf(scrambled(own + nth + 1));
 }
 

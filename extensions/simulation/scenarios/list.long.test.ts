@@ -5,7 +5,7 @@ import { stubStepping } from '../../../adapters/testing/doubles.ts';
 import { judgedOf } from '../../../engine/campaign/jobs.ts';
 import { coverageFirst } from '../../../engine/campaign/steering/coverageFirst.ts';
 import { walkOptionsOf } from '../../../engine/campaign/walkOptions.ts';
-import { campaignDefaults, EQUAL_RUNS, scenarioList } from '../../../engine/scenarios/defaults.ts';
+import { campaignDefaults, scenarioList } from '../../../engine/scenarios/defaults.ts';
 import { profiles } from '../../../model/profile.ts';
 import { properties } from '../../../properties/catalog.ts';
 import { sharedDataAbilities } from '../sharedData/stepped/abilities.ts';
@@ -18,6 +18,7 @@ const digests = {
   1: { replicas: 'ab3a76599f7d7d0a', sharedData: 'ac74189cac851e1b' },
   2: { replicas: 'e89612fecfbb2545', sharedData: 'ac74189cac851e1b' },
   3: { replicas: 'e89612fecfbb2545', sharedData: '736407e4c6f34d54' },
+  4: { replicas: '74609641cbd53e63', sharedData: '736407e4c6f34d54' },
 };
 
 const modes = {
@@ -44,10 +45,6 @@ test.each(['replicas', 'sharedData'] as const)('the list for %s is that of its v
     runs,
   );
   const hash = createHash('sha256');
-  for (let run = 1; run <= runs; run += 1) {
-    hash.update(JSON.stringify(chooser.scenarioOf(run)));
-    // Version 2 only adds scenarios.
-    if (run === EQUAL_RUNS) expect(hash.copy().digest('hex').slice(0, 16)).toBe(digests[1][mode]);
-  }
+  for (let run = 1; run <= runs; run += 1) hash.update(JSON.stringify(chooser.scenarioOf(run)));
   expect(hash.digest('hex').slice(0, 16)).toBe(digests[scenarioList.version][mode]);
 });
