@@ -206,7 +206,7 @@ export function rowId({ id, happened }: Pick<Incident, 'id' | 'happened'>): stri
 /** One incident for each thing that has happened, with the worst cost in each column. */
 export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
   const rows = [...grouped(all, rowId).values()].sort(([one], [other]) => (one.happened < other.happened ? -1 : 1));
-  return rows.slice(0, MOST_NAMES).map((same) => {
+  return rows.map((same) => {
     const [{ id, happened }] = same;
     const columns = grouped(
       same.flatMap(({ costs }) => costs),
