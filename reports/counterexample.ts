@@ -2,6 +2,7 @@ import { allCapabilities, type LawName, lawNames } from '../adapters/adapter.ts'
 import type { Counterexample } from '../engine/index.ts';
 import { FIXED_SOURCE } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
+import { kindFound, wasFoundByFrontendRun, wasFoundOn, wasFoundWith } from '../fixtures/origin.ts';
 import { jsonText } from '../fixtures/write.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { checkOf } from '../properties/incidents.ts';
@@ -94,6 +95,7 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
       `${kind}, found in ${foundSource === FIXED_SOURCE ? 'a fixed scenario' : `run ${foundRun}`} on ${judged.target}: ${message}`,
       STORY_LENGTH,
     ),
+    found: { kind, target: plain(judged.target, STORY_LENGTH) },
     ...mutantOf(judged),
     ...conventionsOf(counterexample),
     scenario,
@@ -102,9 +104,8 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
 }
 
 /** The kind of failure that a fixture of a report has shown on that target; undefined when it is of another target. */
-export function kindFoundOn({ story = '' }: Fixture, target: string): string | undefined {
-  const [, kind, rest] = /^(.*?), found in run \d+ on (.*)/.exec(story) ?? [];
-  return rest?.startsWith(`${plain(target, STORY_LENGTH)}: `) ? kind : undefined;
+export function kindFoundOn(fixture: Fixture, target: string): string | undefined {
+  return wasFoundOn(fixture, plain(target, STORY_LENGTH)) ? kindFound(fixture) : undefined;
 }
 
 function lawCaseOf(
@@ -150,17 +151,14 @@ function titleOf({ property }: Counterexample, { properties }: Judged): string {
 /** Whether a fixture of a report was found on a frontend that was not stepped. */
 export function wasFoundInRealTime(fixture: Fixture): boolean {
   if (needsSteppedFrontend(fixture)) return false;
-  const { story = '', scenario } = fixture;
-  // With shared data a wait in real time ends early, which fixtures rely on whatever their story says.
-  return (
-    (scenario.topology.sharedData !== undefined || /, found in run \d+ on frontend:/.test(story)) &&
-    !story.includes('clock=virtual')
-  );
+  // With shared data a wait in real time ends early, which fixtures rely on wherever they were found.
+  const mayBeReal = fixture.scenario.topology.sharedData !== undefined || wasFoundByFrontendRun(fixture);
+  return mayBeReal && !wasFoundWith(fixture, 'clock=virtual');
 }
 
 /** Whether a fixture was found on a frontend with StarRocks' default timings, for which its waits are made. */
-export function needsDefaultTimings({ story = '' }: Fixture): boolean {
-  return /[?&]timings=default\b/.test(story);
+export function needsDefaultTimings(fixture: Fixture): boolean {
+  return wasFoundWith(fixture, 'timings=default');
 }
 
 /** Whether a fixture is about a check inside a frontend, or has a command that the reference does not take. */

@@ -14,5 +14,6 @@ export function mutantCase(mutant: Mutant, counterexample: Counterexample, judge
   const document = caseOf(counterexample, judged);
   const named = { mutant: mutant.name, clauses: mutant.clauses };
   if (document.kind === 'tabletproof-law') return { ...document, ...named };
-  return { ...document, ...named, id: mutant.name, story: mutant.story };
+  const { found: _, ...general } = document;
+  return { ...general, ...named, id: mutant.name, story: mutant.story };
 }

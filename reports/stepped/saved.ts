@@ -19,11 +19,12 @@ export function savedFiles(
   hasDefaultTimings: boolean,
 ): ReadonlyMap<string, string> {
   const { kind, message, transcript } = counterexample;
-  const place = `a frontend of ${transcript?.version} with ?clock=virtual${hasDefaultTimings ? '&timings=default' : ''}`;
+  const parameters = `?clock=virtual${hasDefaultTimings ? '&timings=default' : ''}`;
   const fixture = {
     ...caseOf(counterexample, judged),
     id: slug(basename(name)),
-    story: plain(`${kind}, found on ${place}: ${message}`),
+    story: plain(`${kind}, found on a frontend of ${transcript?.version} with ${parameters}: ${message}`),
+    found: { kind, target: `frontend:${transcript?.version}${parameters}` },
   };
   const report = steppedBugReport(storyOf(counterexample, fixture.title, undefined));
   return new Map([

@@ -117,6 +117,10 @@ const fixture = closed<Stored<Fixture, ScenarioCase>>({
   ...heading,
   properties: described('The properties that found it.', refined(listOf(property, 256), { uniqueItems: true })),
   story: optional('What real bug it stands for.', text(10_000)),
+  found: optional(
+    'The kind of its failure, and the target that has shown it.',
+    closed<NonNullable<Fixture['found']>>({ kind: words, target: words }),
+  ),
   ...origin,
   scenario,
   compared: optional('It comes from tabletproof compare, and demands nothing but this.', compared),

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { knownBugs } from '../../../fixtures/bugs.ts';
 import type { Fixture } from '../../../fixtures/documents.ts';
 import { fixedBugs } from '../../../fixtures/fixedBugs.ts';
+import { kindFound } from '../../../fixtures/origin.ts';
 import { readFixture } from '../../../fixtures/read.ts';
 import { shippedFixtures } from '../../simulation/knownBugs/fixtures.ts';
 import type { BugScenario } from '../types.ts';
@@ -18,9 +19,9 @@ export function bugScenarios(): readonly BugScenario[] {
   return [...regressions, ...[...files].map((file) => withFailure(readFixture(join(folder, file))))];
 }
 
-/** The story of a fixture that the kit has found begins with the kind of its failure. */
-function withFailure({ id, scenario, properties: [property = ''], story = '' }: Fixture): BugScenario {
-  return { id, scenario, failure: { property, kind: story.replace(/, (found|on a) .*/s, '') } };
+function withFailure(fixture: Fixture): BugScenario {
+  const { id, scenario, properties } = fixture;
+  return { id, scenario, failure: { property: properties[0] ?? '', kind: kindFound(fixture) } };
 }
 
 /** The story of a fixed bug ends with the classes of its fix. */
