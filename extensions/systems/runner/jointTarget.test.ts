@@ -89,3 +89,15 @@ test('a part of a title selects from the store alone if this backup lacks the sc
   expect(goals.map(({ name }) => name)).toContain('all nodes lose power under load');
   expect((await checkHistory(histories)).interrupted?.message ?? '').not.toContain('those of the backup');
 });
+
+test.for([
+  ['SN-2', 'nosuch', 'select only the backup, which has no scenario "nosuch"'],
+  ['DU-1', 'crash-all', 'select only the store, which has no scenario "backup-nights"'],
+])(
+  'beside --property %s, a scenario of neither part or of the other is refused',
+  async ([property = '', text = '', refusal]) => {
+    await expect(searched(false, { scenarios: ['backup-nights', text], properties: [property] })).rejects.toThrow(
+      refusal,
+    );
+  },
+);

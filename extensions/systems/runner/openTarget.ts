@@ -6,7 +6,7 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 import { namedBy } from '../scenarios/fixedScenario.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import { JointTarget } from './jointTarget.ts';
-import { NothingSelected, type Selection } from './plan.ts';
+import { NothingSelected, type Selection, SelectionError } from './plan.ts';
 import { SystemTarget, type TargetOptions } from './target.ts';
 
 /** What a selection leaves of one part; undefined if it names only what belongs to the other. */
@@ -25,6 +25,16 @@ function selectionFor(isBackups: boolean, { suites, properties, scenarios }: Sel
     (properties?.length && !own.properties?.length) ||
     (scenarios?.length && !own.scenarios?.length);
   return isLeftOut ? undefined : own;
+}
+
+/** A part that `--property` or `--suite` leaves out is not opened, and so cannot object to the texts of `--scenario` that are its own. */
+function expectWithin(isBackups: boolean, { scenarios = [] }: Selection): void {
+  const isOfBackups = (text: string): boolean =>
+    isBackups ? namedBy(text, serviceScenarios).length > 0 : serviceScenarios.some(({ id }) => id === text);
+  const stray = scenarios.find((text) => isOfBackups(text) !== isBackups);
+  if (stray === undefined) return;
+  const part = isBackups ? 'backup' : 'store';
+  throw new SelectionError(`--property and --suite select only the ${part}, which has no scenario "${stray}"`);
 }
 
 /** Joins the parts once both are open. If one fails to open, the other is closed. */
@@ -61,6 +71,8 @@ export async function openTarget(
     !cases?.length || cases.some((each) => (Object(each).system === serviceBackups.name) === isBackups);
   const ofStore = isReplayed(false) ? selectionFor(false, options) : undefined;
   const ofBackups = isReplayed(true) ? selectionFor(true, options) : undefined;
+  const isOnePart = (ofStore === undefined) !== (ofBackups === undefined);
+  if (openBackups !== undefined && isOnePart && !cases?.length) expectWithin(ofStore === undefined, options);
   if (openBackups === undefined || ofBackups === undefined) return SystemTarget.open(open, options);
   const forBackups = { ...options, ...ofBackups, nemesis: undefined, firstSystems: 1 };
   if (ofStore === undefined) return SystemTarget.open(openBackups, forBackups);
