@@ -31,9 +31,17 @@ export const thisKit = `${version}+${digest.digest('hex').slice(0, 8)}`;
 const earlierVersions: readonly string[] = ['0.1.0'];
 
 /** The kit that some work must be of, given the one that it names: this one, or a released one. */
-export function expectedKit({ kit }: Manifest): string {
-  return earlierVersions.some((earlier) => kit.startsWith(`${earlier}+`)) ? kit : thisKit;
+export function expectedKit(manifest: Manifest): string {
+  return earlierVersionOf(manifest) === undefined ? thisKit : manifest.kit;
 }
+
+/** The version that has done some work, unless it is this one. */
+export function earlierVersionOf({ kit }: Manifest): string | undefined {
+  return earlierVersions.find((earlier) => kit.startsWith(`${earlier}+`));
+}
+
+/** Those versions stored this number where the user had not given `--shrink`. */
+const EARLIER_SHRINK = 5000;
 
 /**
  * Which campaign these options mean.
@@ -145,6 +153,7 @@ function usedCapabilities({ capabilities, profile, target }: Manifest): Manifest
 
 /** Each machine may run its own copy of a server, at an address of its own. Two running clusters are never the same. */
 function comparable(manifest: Manifest, field: keyof Manifest): string {
+  if (field === 'shrink' && earlierVersionOf(manifest) !== undefined) return String(manifest.shrink ?? EARLIER_SHRINK);
   const text = String(manifest[field]);
   return manifest.capabilities.includes('virtualTime') ? text.replace(/^mysql:.*/, 'mysql:') : text;
 }
