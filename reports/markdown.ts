@@ -95,6 +95,7 @@ export function jobSummary(findings: Findings): string {
     ...oldBugBlocks(oldBugSections(result, changedStatuses), '###'),
     '### Subjects',
     subjectsMarkdown(result),
+    `${markdown(issueLine(findings))}.`,
     '',
   ].join('\n\n');
 }

@@ -74,6 +74,8 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
   readonly version: 1;
   /** The version of the kit that wrote it. Absent in older files. */
   readonly kit?: string;
+  /** The version that has run the scenarios, if that is an earlier one. */
+  readonly checkedBy?: string;
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see its own verdict. */
   readonly verdict: CampaignResult['verdict'];
   /** False while the run goes on, and for ever when it was killed. */
@@ -127,6 +129,7 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     kind: 'tabletproof-report',
     version: 1,
     kit,
+    ...(result.checkedBy !== undefined && { checkedBy: result.checkedBy }),
     verdict,
     complete,
     target,

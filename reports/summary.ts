@@ -73,7 +73,7 @@ export function targetText(target: string): string {
 export function issueLine({ result, date }: Pick<Findings, 'result' | 'date'>): string {
   const day = date === undefined ? '' : `${date.toISOString().slice(0, 'YYYY-MM-DD'.length)}: `;
   const against = result.baseline === undefined ? '' : ` against the baseline ${result.baseline.target}`;
-  return `${day}tabletproof ${version} checked ${targetText(result.target)}${against}`;
+  return `${day}tabletproof ${result.checkedBy ?? version} checked ${targetText(result.target)}${against}`;
 }
 
 /** What was judged in one sentence: target, profile, seed and how much was run. */

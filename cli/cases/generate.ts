@@ -1,4 +1,5 @@
 /** `generate` on a target with its own kind of case. */
+
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { writeFileAtomically } from '../../fixtures/files.ts';
@@ -7,6 +8,7 @@ import { sample } from '../../properties/fastCheck.ts';
 import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { slug } from '../../reports/report.ts';
 import { counted } from '../../reports/text.ts';
+import { version as kit } from '../../reports/version.ts';
 import { type Io, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { expectOnly, type OutputOptions } from '../options.ts';
@@ -42,12 +44,13 @@ export async function generateCases(entry: CaseTargetEntry, command: Command, io
   const cases = [
     ...[...goals, ...onRequest].flatMap(({ cases, obstacle }) => (obstacle === undefined ? cases : [])),
     ...sample(arbitrary, { seed, numRuns }).map((scenario, nth) => ({
+      id: undefined,
       name: `seed ${seed} case ${nth + 1}`,
       scenario,
     })),
   ];
-  const files = new Map(cases.map(({ name, scenario }) => [join(out, `${slug(name)}.json`), scenario]));
-  for (const [path, scenario] of files) writeFileAtomically(path, jsonText(kind.fixture.write(scenario)));
+  const files = new Map(cases.map(({ id, name, scenario }) => [join(out, `${slug(id ?? name)}.json`), scenario]));
+  for (const [path, scenario] of files) writeFileAtomically(path, jsonText({ ...kind.fixture.write(scenario), kit }));
   print(
     io,
     format,

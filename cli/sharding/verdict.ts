@@ -18,7 +18,7 @@ import { publish } from '../certifying/publish.ts';
 import type { Context } from '../context.ts';
 import { type CustomOptions, customPropertiesFor, withCustomProperties } from '../customProperties.ts';
 import { type ReportingOptions, withReporting } from '../reporting.ts';
-import { campaignOf } from './manifest.ts';
+import { campaignOf, earlierVersionOf } from './manifest.ts';
 import { expectCausesNoted } from './terms.ts';
 
 /** Options of the commands that give the verdict on work done elsewhere. */
@@ -63,5 +63,6 @@ export async function giveVerdict(
   expectCausesNoted(manifest, result.counterexamples, knowledge.known);
   writeFound(result, options, context);
   const named = { target: manifest.target, profile: manifest.profile, customProperties: options.customProperties };
-  return publish({ result: knowledge.judge(result, result.interrupted === undefined), named }, options, context);
+  const judged = knowledge.judge(result, result.interrupted === undefined);
+  return publish({ result: { ...judged, checkedBy: earlierVersionOf(manifest) }, named }, options, context);
 }

@@ -13,6 +13,7 @@ import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
 import { findingMarkdown } from '../../reports/cases/text.ts';
 import { earlierCases } from '../../reports/history.ts';
+import { version } from '../../reports/version.ts';
 import { run } from '../program.ts';
 import { replayOn } from '../replayOn.ts';
 
@@ -146,10 +147,11 @@ test('doctor says what to add', { tags: 'long' }, async () => {
   expect(await cli('doctor', '--target', sound)).toEqual(saying(0, 'add freeze to the driver'));
 });
 
-test('generate writes valid fixtures', async () => {
+test('generate writes valid fixtures, which are named by id and name the version', async () => {
   const to = join(folder, 'generated');
   expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '9 fixtures'));
   expect((await cli('validate', ...readdirSync(to).map((name) => join(to, name)))).code).toBe(0);
+  expect(JSON.parse(readFileSync(join(to, 'crash-all.json'), 'utf8'))).toMatchObject({ kit: version });
 });
 
 test.each([

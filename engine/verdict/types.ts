@@ -20,6 +20,8 @@ export interface RaceCount {
 export interface CampaignResult {
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see `baseline.verdict`. */
   readonly verdict: 'conforms' | 'violates' | 'unknown';
+  /** The version of the kit that has run the scenarios, if that is an earlier one whose shards were merged. */
+  readonly checkedBy?: string | undefined;
   readonly target: string;
   readonly profile: string;
   readonly seed: number;

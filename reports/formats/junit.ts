@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type { Builder, TestCase } from 'junit-report-builder';
+import { version as kit } from '../version.ts';
 import type { CheckView, ReportView } from '../view.ts';
 
 /** `junit.xml`: a test case for each check. */
@@ -9,7 +10,7 @@ export function junitXml({ suites }: ReportView): string {
   const builder = junit.newBuilder().name('tabletproof');
   for (const { name, className = `tabletproof.${name}`, properties = {}, checks } of suites) {
     const suite = builder.testSuite().name(name);
-    for (const [key, value] of Object.entries(properties)) suite.property(key, value);
+    for (const [key, value] of Object.entries({ ...properties, kit })) suite.property(key, value);
     for (const check of checks) conclude(suite.testCase().className(className).name(check.name), check);
   }
   // The schema of Jenkins has no count of skipped tests at the root.

@@ -37,6 +37,8 @@ test.each([
     commands: then.commands,
     counterexamples: then.counterexamples,
   });
+  expect(reportIn('merged').checkedBy).toBe('0.1.0');
+  expect(readFileSync(join(folder, 'merged', 'report.md'), 'utf8')).toContain('tabletproof 0.1.0 checked');
   const verdicts = (all: Report['properties']) => Object.fromEntries(all.map(({ id, verdict }) => [id, verdict]));
   expect(verdicts(properties)).toMatchObject(verdicts(then.properties));
 });
@@ -59,4 +61,14 @@ test.each(['checkpoint', '83dad62/checkpoint'])('%s is resumed, and every run an
   const { runs, properties } = reportIn('killed');
   expect(runs).toBe(300);
   expect(properties.find(({ id }) => id === 'WQ-1')).toMatchObject({ exercised: 300 });
+});
+
+test('a checkpoint that was written without --shrink is resumed without it', async () => {
+  const resumed = (stored: number) => {
+    written('usual.checkpoint.json', sample('checkpoint').replace('"shrink":20', `"shrink":${stored}`));
+    const options = '--target memory:any-failure-fails-the-load --suite replication --runs 300 --length 40';
+    return tabletproof(['certify', ...options.split(' '), '--resume', '--out', join(folder, 'usual')]);
+  };
+  expect((await resumed(4999)).err).toContain('it has shrink 4999, not unset');
+  expect(await resumed(5000)).toMatchObject({ code: 1, err: expect.stringContaining('resuming after') });
 });

@@ -95,6 +95,7 @@ export const backendFixtureSchema = schemaFile(
     $schema: schemaLink,
     kind: exactly('tabletproof-backend-fixture'),
     version: exactly(1),
+    kit: optional('The version of the kit that has generated it.', text(100)),
     title: text(2_000),
     found: optional(
       'The failure that it has shown.',

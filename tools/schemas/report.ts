@@ -269,6 +269,7 @@ const report = described(
     kind: exactly('tabletproof-report'),
     version: exactly(1),
     kit: optional('The version of the kit that wrote it.', word),
+    checkedBy: optional('The version that has run the scenarios, if that is an earlier one.', word),
     verdict: described(
       "Never 'conforms' with a baseline: read baseline.verdict then.",
       oneOf(['conforms', 'violates', 'unknown']),

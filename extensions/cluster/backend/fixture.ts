@@ -12,6 +12,7 @@ export interface BackendFixture {
   readonly $schema?: string;
   readonly kind: 'tabletproof-backend-fixture';
   readonly version: 1;
+  readonly kit?: string;
   readonly title: string;
   readonly found?: { readonly property: string; readonly kind: string };
   readonly sequences: readonly Sequence[];
