@@ -58,7 +58,10 @@ test.each([
   expect(errorsOf(sarifSchema(), JSON.parse(read('.sarif')))).toBeNull();
   expect(JSON.parse(read('.sarif')).runs[0].results).not.toEqual([]);
   expect(errorsOf(itfSchema, JSON.parse(read('.itf.json')))).toBeNull();
-  for (const page of pages) expect(read(page), page).toContain(version);
+  for (const page of [...pages, 'summary.md', '.sarif']) expect(read(page), page).toContain(version);
+  expect(read('junit.xml')).toContain(`<property name="kit" value="${version}"/>`);
+  const documents = files.filter((file) => /(?<!\.itf)\.json$/.test(file)).map((file) => join(out, file));
+  expect(await tabletproof(['validate', ...documents])).toMatchObject({ code: exits.conforms });
   expect((await run('--shard', '1/1')).code).toBe(has(name, '`--shard`') ? exits.violates : exits.usage);
   expect(documentsWithoutSchema(out)).toEqual([]);
 });

@@ -21,6 +21,7 @@ import { faultsSchema } from './schemas/faults.ts';
 import { findingSchemas } from './schemas/finding.ts';
 import { fixtureSchema, lawSchema } from './schemas/fixtures.ts';
 import { historySchema } from './schemas/history.ts';
+import { journalSchema } from './schemas/journal.ts';
 import { lawTypesSchema } from './schemas/lawTypes.ts';
 import { partSchema } from './schemas/part.ts';
 import { recordingSchema } from './schemas/recording.ts';
@@ -78,6 +79,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   partSchema,
   caseShardFile,
   ...findingSchemas,
+  journalSchema,
   recordingSchema,
   reportSchema,
   scenarioSchema,

@@ -25,6 +25,7 @@ import { CASE_SHARD, caseShardFile } from '../cases/shards.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import type { Context } from '../context.ts';
 import { type CheckedFile, checkedAs } from './checkedFile.ts';
+import { companions } from './companions.ts';
 import { checkRestoreFile, checkRestoreFilesInside, missingRestoreFile } from './restoreFiles.ts';
 import { expectedKeys, yamlKindOf } from './yamlKinds.ts';
 
@@ -51,6 +52,8 @@ export async function checkFile(path: string, options: ReadOptions, context: Con
   const { text } = decoded;
   if (text.startsWith('{"kind":"tabletproof-base"') && path !== '-')
     return { kind: `recorded base of ${plain(readRecordedBase(path).target)}` };
+  const companion = /"kind":\s*"tabletproof-/.test(text) ? undefined : companions.get(basename(path));
+  if (companion) return checkedAs({ parse: parseJson, check: companion.check }, text, companion.kind);
   const isYaml = /\.ya?ml$/i.test(path) || (!/\.json$/i.test(path) && /^[\w-]+:(?:\s|$)/m.test(text));
   if (isConfiguration(path, text, isYaml))
     return (await import('./configuration.ts')).checkConfiguration(path, text, context);

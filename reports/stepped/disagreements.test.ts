@@ -11,6 +11,7 @@ import { profiles } from '../../model/profile.ts';
 import { incidentProperties } from '../../properties/incidents.ts';
 import { writeReport } from '../folder.ts';
 import { warningsOf } from '../summary.ts';
+import { documentsWithoutSchema } from '../testing/publishedSchemas.ts';
 
 test('a campaign that ends because its target differs from itself keeps the scenario and both answers', async () => {
   const scenario = testScenario([{ do: 'heal' }]);
@@ -30,4 +31,5 @@ test('a campaign that ends because its target differs from itself keeps the scen
   expect(warningsOf(result)).toContainEqual(expect.stringContaining('unrepeatable/1'));
   expect(readFixture(join(folder, 'unrepeatable/1/fixture.json')).scenario).toEqual(scenario);
   expect(kept).toEqual({ step: 1, command: { do: 'heal' }, answers });
+  expect(documentsWithoutSchema(folder)).toEqual([]);
 });

@@ -9,6 +9,7 @@ import {
   exactly,
   flag,
   listOf,
+  natural,
   objectOf,
   optional,
   record,
@@ -41,8 +42,24 @@ const rehearsal = objectOf({
   aftermath: described('What clients saw afterwards.', record({ atOnce: listOf(anything), lasting: listOf(anything) })),
 });
 
+const answers = objectOf({
+  target: optional('The build, where a run has several.', words),
+  step: described('After which command the runs differ, from 1; 0 before the first.', natural),
+  command: optional(ref<Cue['command']>('urn:tabletproof:schema:scenario:1#/$defs/command')),
+  answers: described(
+    'What each run has answered or shown.',
+    listOf(record({ about: words, first: words, second: words })),
+  ),
+});
+
 export const findingSchemas = [
   schemaFile('target', 'Target of a finding', 'The `target.json` of a finding, which `promote` reads.', target),
   schemaFile('outcomes', 'Outcomes', 'The `outcomes.json` of a finding: the answer to each command.', outcomesSchema),
   schemaFile('rehearsal', 'Rehearsal', 'What a fixture did in the simulation, before it ran on a cluster.', rehearsal),
+  schemaFile(
+    'answers',
+    'Answers',
+    'The `answers.json` of a scenario in which a build has differed from itself.',
+    answers,
+  ),
 ];

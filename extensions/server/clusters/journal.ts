@@ -6,6 +6,7 @@ import { isObject, jsonIn } from '../../../model/util/json.ts';
 import {
   between,
   either,
+  exactly,
   listOf,
   matching,
   nothing,
@@ -81,6 +82,9 @@ const entryForm = either(
     choices: listOf(between(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)),
   }),
 );
+
+/** The first line of a journal, or any other (`schemas/journal.schema.json`). */
+export const journalLine = either(record({ tabletproof: exactly(format), origin: words }), entryForm);
 
 const validateEntry = validatorOf<JournalEntry>(entryForm, 'entry');
 

@@ -5,6 +5,8 @@ import { createMemoryStore } from '../../../adapters/objects/memoryStore.ts';
 import { ObjectStoreError } from '../../../adapters/objects/store.ts';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { openClient, startServer } from '../../../adapters/testing/servers.ts';
+import schema from '../../../fixtures/schemas/journal.schema.json' with { type: 'json' };
+import { checkOf } from '../../../fixtures/schemas.ts';
 import { type JournalEntry, JournalError, openJournal, paramOf, storedParam } from '../clusters/journal.ts';
 import type { RunningServer } from '../serve.ts';
 
@@ -42,6 +44,19 @@ describe('a journal', () => {
     expect(openJournal(folder, 'o').entries).toEqual([other, made]);
     // What was dropped does not stay for good.
     expect(readFileSync(file(), 'utf8').split('\n')).toHaveLength(4);
+  });
+
+  test('fits its published schema, line by line', () => {
+    const journal = openJournal(folder, 'o');
+    journal.append(made);
+    journal.close();
+    const lines = readFileSync(file(), 'utf8').trim().split('\n');
+    const check = checkOf(schema);
+    expect([...lines, '{"kind":"made"}'].map((line) => 'value' in check(JSON.parse(line)))).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
 
   test('of which not even the first line is whole is a new one', () => {
