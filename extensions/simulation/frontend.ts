@@ -4,6 +4,7 @@ import type { FrontendAdapter, FrontendOptions, FrontendSource } from './launchi
 import { launchFor } from './launching/preflight/preflight.ts';
 import { inRealTime } from './realTime/realTime.ts';
 import { SteppingError } from './stepping/line.ts';
+import { SO_USE_REAL_TIME } from './stepping/realTimeAdvice.ts';
 import { onVirtualClock } from './virtualTime/virtualTime.ts';
 
 /** Starts a frontend on the clock that the options ask for. The package's `startFrontend` calls it with the core promises. */
@@ -59,7 +60,7 @@ async function steppedIfPossible(
   } catch (error) {
     if (!(error instanceof SteppingError)) throw error;
     if (options.clock === 'virtual')
-      throw new TargetError('unable', `the frontend cannot be stepped, so use ?clock=real: ${error.message}`);
+      throw new TargetError('unable', `the frontend cannot be stepped${SO_USE_REAL_TIME}: ${error.message}`);
     options.tell?.(`the frontend cannot be stepped, so it runs in real time: ${error.message}`);
     return inRealTime(from, launch, options);
   }

@@ -153,8 +153,7 @@ function judgeAbout(
   if (about === 'rows' && !hasKeptData(step, ended)) say.skipped?.(UNKEPT_DATA);
   for (const difference of restoredDifferences(step, ended)) {
     if (difference.about !== about) continue;
-    const kind = about === 'rows' ? rowKind(difference.message) : `${difference.message.split(':')[0]} differ`;
-    say.violated(kind, `after the restore of ${ended.source}: ${difference.message}`);
+    say.violated(difference.kind, `after the restore of ${ended.source}: ${difference.message}`);
   }
 }
 
@@ -190,10 +189,6 @@ function judgeLost(step: SharedDataStep, say: Say): void {
       'rows lost',
       `${command.load} was answered as visible after a restore, but ${command.table} lacks it`,
     );
-}
-
-function rowKind(message: string): string {
-  return message.endsWith('missing') ? 'rows lost' : 'rows from after the capture';
 }
 
 /** Loads that are certain to have been committed at the capture, with the paths of their tables. */

@@ -5,6 +5,8 @@ import { Folders, type Moment } from '../questions/index.ts';
 /** What a restored cluster holds, compared with what was captured, in words; by what it is about. */
 export interface Difference {
   readonly about: 'objects' | 'rows' | 'readability';
+  /** The kind of the failure, by which lists of known bugs name it. */
+  readonly kind: string;
   readonly message: string;
 }
 
@@ -66,10 +68,10 @@ export const plainLists = [
 ] as const;
 
 function objectDifferences(is: CatalogView, was: CatalogView, { volumes }: Comparing): Difference[] {
-  const messages = plainLists.map((list) => differing(list, is[list], was[list]));
-  messages.push(differing('recycled tables', is.recycled, was.recycled));
+  const differences = plainLists.map((list) => differing(list, is[list], was[list]));
+  differences.push(differing('recycled tables', is.recycled, was.recycled));
   const moved = movedBy(volumes, was.volumes);
-  messages.push(
+  differences.push(
     differing(
       'tables',
       is.tables.map(described),
@@ -77,20 +79,24 @@ function objectDifferences(is: CatalogView, was: CatalogView, { volumes }: Compa
     ),
   );
   const unknown = is.functions.find((name) => !was.functions.includes(name));
-  if (unknown !== undefined) messages.push(`functions: ${unknown} was never captured`);
-  return messages.filter((message) => message !== undefined).map((message) => ({ about: 'objects', message }));
+  if (unknown !== undefined) differences.push(ofObjects('functions', `${unknown} was never captured`));
+  return differences.filter((each) => each !== undefined);
+}
+
+function ofObjects(list: string, flaw: string): Difference {
+  return { about: 'objects', kind: `${list} differ`, message: `${list}: ${flaw}` };
 }
 
 function described({ name, database, volume, path }: SharedTableView): string {
   return `${database}.${name} on ${volume} at ${Folders.normalised(path)}`;
 }
 
-function differing(what: string, is: readonly string[], was: readonly string[]): string | undefined {
+function differing(what: string, is: readonly string[], was: readonly string[]): Difference | undefined {
   const missing = was.find((name) => !is.includes(name));
-  if (missing !== undefined) return `${what}: ${missing} is missing`;
+  if (missing !== undefined) return ofObjects(what, `${missing} is missing`);
   const added = is.find((name) => !was.includes(name));
-  if (added !== undefined) return `${what}: ${added} was not there at the capture`;
-  return is.length === was.length ? undefined : `${what}: ${is.length} instead of ${was.length}`;
+  if (added !== undefined) return ofObjects(what, `${added} was not there at the capture`);
+  return is.length === was.length ? undefined : ofObjects(what, `${is.length} instead of ${was.length}`);
 }
 
 /** Locations of volumes before and after a restore that moves them. */
@@ -121,15 +127,23 @@ function rowDifferences(table: SharedTableView, from: Moment, to: Moment, compar
   const later = tableNamed(to.catalog, table.name);
   const least = earlier ?? later;
   if (least?.loads === undefined || !comparing.isReadable(least)) return [];
-  if (table.loads === undefined) return [{ about: 'readability', message: `${table.name} cannot be read` }];
+  if (table.loads === undefined)
+    return [{ about: 'readability', kind: 'unreadable', message: `${table.name} cannot be read` }];
   const lost = earlier?.loads?.find((load) => table.loads?.includes(load) === false);
-  if (lost !== undefined) return [{ about: 'rows', message: `rows of ${lost} in ${table.name} are missing` }];
+  if (lost !== undefined)
+    return [{ about: 'rows', kind: 'rows lost', message: `rows of ${lost} in ${table.name} are missing` }];
   const known = new Set([...(earlier?.loads ?? []), ...(later?.loads ?? []), ...committedAt(from, to)]);
   const { written, hasLoadJobs } = comparing;
   const added = table.loads.find((load) => !known.has(load) && (written.has(load) || !hasLoadJobs));
   return added === undefined
     ? []
-    : [{ about: 'rows', message: `rows of ${added} in ${table.name} came after the capture` }];
+    : [
+        {
+          about: 'rows',
+          kind: 'rows from after the capture',
+          message: `rows of ${added} in ${table.name} came after the capture`,
+        },
+      ];
 }
 
 function committedAt(...moments: readonly Moment[]): readonly string[] {

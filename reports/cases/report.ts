@@ -22,6 +22,7 @@ import { kitCommand } from '../namedTarget.ts';
 import { foldersOf } from '../report.ts';
 import { counted } from '../text.ts';
 import type { Changes } from './changes.ts';
+import { aboutFault } from './faultNotes.ts';
 import { dateLine, faultLine, notTriedIn, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
 import { caseHeadline, harmOf, isPartial } from './headline.ts';
@@ -172,7 +173,7 @@ function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<De
 /** A note about a fault says nothing of a run without that fault. */
 function notesOf({ notes = [], faults = [] }: CaseRecord, totals: Totals): readonly string[] {
   const unused = faults.filter(({ name }) => !totals.faults.some((each) => each.name === name));
-  return notes.filter((note) => !unused.some(({ name }) => note.startsWith(`The fault ${name} `)));
+  return notes.filter((note) => !unused.some(({ name }) => note.startsWith(aboutFault(name))));
 }
 
 function extentText({ result: { goals, runs, steps, summaries, totals }, seed }: CaseRecord, noun: string): string {

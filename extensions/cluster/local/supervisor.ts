@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { GoneError, TargetError } from '../../../adapters/adapter.ts';
 import { LONGEST_TAIL } from '../../host/processes/output.ts';
 import type { Launch } from './preflight.ts';
-import type { Given, Message, OrderName, Reply, Result, SupervisorFiles } from './supervisor/orders.ts';
+import type { Ending, Given, Message, OrderName, Reply, Result, SupervisorFiles } from './supervisor/orders.ts';
 
 const program = fileURLToPath(new URL(`./supervisor/main${extname(import.meta.url)}`, import.meta.url));
 /** The first process of a namespace must collect orphans, which a shell does and Node.js does not. */
@@ -25,9 +25,9 @@ export class Supervisor {
   readonly #sockets = new Set<Socket>();
   #sent = 0;
   #whyGone: string | undefined;
-  #onGone: (why: string) => void = () => {};
+  #onGone: (ending: Ending) => void = () => {};
   /** Resolves with the cause when a node has ended by itself, or the cluster was stopped. */
-  readonly gone = new Promise<string>((resolve) => {
+  readonly gone = new Promise<Ending>((resolve) => {
     this.#onGone = resolve;
   });
 
@@ -125,7 +125,7 @@ export class Supervisor {
       this.#waiting.delete(message.id);
       waiting({ ...message, handle });
     } else if (this.mayEnd.has(message.host)) this.ended.add(message.host);
-    else this.#lose(message.death);
+    else this.#lose(message.death.why, message.death.isCrash);
   }
 
   /** The network may vanish before it has told a connection of its end. */
@@ -134,9 +134,9 @@ export class Supervisor {
     return socket.on('close', () => this.#sockets.delete(socket));
   }
 
-  #lose(why: string): void {
+  #lose(why: string, isCrash = false): void {
     this.#whyGone ??= why;
-    this.#onGone(why);
+    this.#onGone({ why, isCrash });
     for (const id of this.#waiting.keys()) this.#hear({ id, error: why });
   }
 }

@@ -1,3 +1,4 @@
+import { SO_USE_REAL_TIME } from '../../simulation/stepping/realTimeAdvice.ts';
 import type { Change, ComparisonResult } from '../types.ts';
 
 /** The reason of a comparison that has given up the confirmation of its first violation. */
@@ -28,6 +29,6 @@ export function failsUnchecked(result: ComparisonResult, failUnchecked?: boolean
 
 /** A frontend that cannot be stepped advises real time, in which nothing can be compared. */
 export function withoutRealTime(message: string): string {
-  const rest = message.replace(/(?:, so use|\. Use|, or) \?clock=real/, '');
+  const rest = message.replace(SO_USE_REAL_TIME, '');
   return rest === message ? message : `${rest}. It cannot be compared; certify can still check it in real time`;
 }

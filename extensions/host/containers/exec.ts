@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { PassThrough } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
-import { endOfOutput, LONGEST_TAIL, lastLines, type Running } from '../processes/output.ts';
+import { CommandFailure, endOfOutput, LONGEST_TAIL, lastLines, type Running } from '../processes/output.ts';
 import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
@@ -71,7 +71,7 @@ export function launchIn(found: Promise<Container>, execution: Execution): Runni
   errors.on('data', (chunk) => {
     said = `${said}${chunk}`.slice(-LONGEST_TAIL);
   });
-  async function run(): Promise<string | undefined> {
+  async function run(): Promise<CommandFailure | undefined> {
     const container = await found;
     const exec = await container.exec({ ...optionsOf(execution), AttachStdin: true });
     const stream = await exec.start({ hijack: true, stdin: true });
@@ -79,10 +79,12 @@ export function launchIn(found: Promise<Container>, execution: Execution): Runni
     input.pipe(stream);
     await finished(stream, { writable: false });
     const { ExitCode } = await persistently(() => exec.inspect());
-    return ExitCode === 0 ? undefined : `ended with exit code ${ExitCode}${lastLines(said)}`;
+    if (ExitCode === 0) return undefined;
+    const lastWords = lastLines(said);
+    return new CommandFailure(`ended with exit code ${ExitCode}${lastWords}`, ExitCode, lastWords);
   }
   const ended = run()
-    .catch((error: unknown) => `could not be run: ${messageOf(error)}`)
+    .catch((error: unknown) => new CommandFailure(`could not be run: ${messageOf(error)}`))
     .then((failure) =>
       finished(output.end()).then(
         () => failure,

@@ -4,6 +4,7 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { aboutFault } from '../../../reports/cases/faultNotes.ts';
 import { unlessGone } from '../processes/processTree.ts';
 
 const SETTINGS = [
@@ -20,5 +21,5 @@ export function writebackNote(): string {
   const values = SETTINGS.flatMap((name) =>
     unlessGone(() => [`vm.${name}=${readFileSync(`/proc/sys/vm/${name}`, 'utf8').trim()}`]),
   );
-  return `The fault power takes only what the host has not written back. Its settings: ${values.join(', ') || 'unknown'}.`;
+  return `${aboutFault('power')}takes only what the host has not written back. Its settings: ${values.join(', ') || 'unknown'}.`;
 }

@@ -178,11 +178,16 @@ function operationsAround(model: DiskModel, crash: Crash, answers: readonly Answ
  * Explains a crash to the maintainer of the program.
  * @param answers the writes that the program has acknowledged, which are marked among its operations.
  */
-export function explain(model: DiskModel, crash: Crash, answers: readonly Answer[] = []): Explanation {
+export function explain(
+  model: DiskModel,
+  crash: Crash,
+  answers: readonly Answer[] = [],
+  isPowerLoss = crash.loss.rule !== 'nothing',
+): Explanation {
   const lost = model.lostIn(crash);
   const done = model.recording.operations.slice(0, crash.after);
   const last = done.findLast(({ kind }) => kind !== 'sync');
-  const what = crash.loss.rule === 'nothing' ? 'killed' : 'power lost';
+  const what = isPowerLoss ? 'power lost' : 'killed';
   const when = last === undefined ? 'before the first change of a file' : `after ${last.text}`;
   const fileSystems = fileSystemsOf(model, crash);
   const where = crash.loss.rule === 'nothing' ? 'any file system' : new Intl.ListFormat('en-GB').format(fileSystems);

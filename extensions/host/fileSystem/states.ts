@@ -269,6 +269,18 @@ class UnsafeChanges {
   }
 }
 
+/** A form is the id of a sort of state. Fixtures store it, so it must never be reworded. */
+function formOf(rule: Crash['loss']['rule'], path: string | undefined, moment: string): string {
+  return `${rule}${path ? ` of ${formOfText(path)}` : ''}${LOST_BETWEEN}${moment}`;
+}
+
+const LOST_BETWEEN = ' lost between ';
+
+/** Whether only a power loss leaves states of this form. Forms of failed calls and of mere kills do not. */
+export function needsPowerLoss(form = ''): boolean {
+  return form.includes(LOST_BETWEEN) && !form.includes(formOf('nothing', undefined, ''));
+}
+
 /** The states of one recording. */
 export interface CrashStates {
   /** Each state once, in the order in which the states arise. */
@@ -299,7 +311,7 @@ export function crashStates(model: DiskModel, isKillOnly = false): CrashStates {
       const known = states.get(key);
       // A state keeps the mildest explanation of its last moment.
       if (known?.after === after || (known && loss.rule === 'one page' && known.loss.rule !== 'one page')) continue;
-      const form = known?.form ?? `${loss.rule}${path ? ` of ${formOfText(path)}` : ''} lost between ${moment}`;
+      const form = known?.form ?? formOf(loss.rule, path, moment);
       const sinceMs = known?.sinceMs ?? operations[after - 1]?.endedMs ?? 0;
       states.set(key, { after, loss, sinceMs, untilMs, form, key });
     }

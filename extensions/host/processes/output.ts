@@ -20,7 +20,32 @@ export interface Running {
   readonly input: Writable;
   readonly output: Readable;
   /** Resolves once all output has come: with how the command has failed, or with nothing after an exit code of 0. */
-  readonly ended: Promise<string | undefined>;
+  readonly ended: Promise<CommandFailure | undefined>;
+}
+
+/** How a command has failed. The message follows its name in a sentence. */
+export class CommandFailure extends Error {
+  /**
+   * @param exitCode null after a signal, and undefined if the command was never started.
+   * @param errors the end of its standard error without secrets, where that is read apart from its output.
+   */
+  constructor(
+    message: string,
+    readonly exitCode?: number | null,
+    readonly errors = '',
+  ) {
+    super(message);
+  }
+
+  /** The same failure in other words. */
+  saying(message: string): CommandFailure {
+    return new CommandFailure(message, this.exitCode, this.errors);
+  }
+
+  /** A shell ends with 126 or 127 if it cannot execute a program, or does not find it. */
+  get couldNotRun(): boolean {
+    return this.exitCode === undefined || this.exitCode === 126 || this.exitCode === 127;
+  }
 }
 
 /** More than reports show, so that they never have a secret that the cut has halved. */

@@ -49,6 +49,11 @@ export class Logs {
     return `${causeOfEnd(how, tailOf(this.#open[0]))}${where}`;
   }
 
+  /** Whether the end of the log shows that the frontend has run out of memory. */
+  showsLackOfMemory(): boolean {
+    return lackOfMemory.test(tailOf(this.#open[0]));
+  }
+
   /** What the frontend printed last. */
   lastOfFrontend(): string {
     return lastLines(tailOf(this.#open[0]));
@@ -85,10 +90,12 @@ export function exceptionsIn(log: string, fromMs: number, toMs: number): readonl
 const expected =
   /\.(?:Connect|Socket|TTransport|Rpc|Semantic|Analysis|Ddl|Alter|AlterJob|Parsing|MetaNotFound|InvalidConf)Exception:|: BE:\d+|Invalid port (?:0|-1)\b/;
 
+const lackOfMemory =
+  /^.*(?:OutOfMemoryError|insufficient memory|Could not reserve enough space|Cannot allocate memory).*$/m;
+
 /** The cause of a frontend's end, in a sentence, and the lines that show it. */
 export function causeOfEnd(how: string, log: string): string {
-  const memory =
-    /^.*(?:OutOfMemoryError|insufficient memory|Could not reserve enough space|Cannot allocate memory).*$/m.exec(log);
+  const memory = lackOfMemory.exec(log);
   if (memory !== null) return `the frontend has run out of memory (${how}): ${cut(memory[0])}`;
   if (how === 'SIGKILL') return 'the frontend was killed (SIGKILL), most likely by the system, for lack of memory.';
   const entries = log.split(entryStart).slice(-3);

@@ -14,6 +14,7 @@ import { SteppedCluster } from '../sharedData/stepped/steppedCluster.ts';
 import { type Inspector, inspectAll, withFacts } from '../stepping/inspectors.ts';
 import { type Jvm, startJvm, unverified } from '../stepping/jvm.ts';
 import { SteppingError } from '../stepping/line.ts';
+import { SO_USE_REAL_TIME } from '../stepping/realTimeAdvice.ts';
 import { ReplayInspector } from '../stepping/replaying/replayInspector.ts';
 import { Views } from '../stepping/views.ts';
 import { watched } from '../stepping/watched.ts';
@@ -201,5 +202,5 @@ function explained<T>(supervisor: Supervisor, work: Promise<T>): Promise<T> {
 function withCure(error: unknown, during = 'a reset'): never {
   if (error instanceof TargetError && !(error instanceof SteppingError)) throw error;
   const why = error instanceof Error ? error.message : String(error);
-  throw new GoneError(`the frontend cannot be stepped through ${during}, so use ?clock=real: ${why}`);
+  throw new GoneError(`the frontend cannot be stepped through ${during}${SO_USE_REAL_TIME}: ${why}`);
 }

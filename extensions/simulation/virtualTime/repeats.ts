@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type AsyncSession, DisagreementError, type Observation } from '../../../adapters/adapter.ts';
 import type { ProfileName } from '../../../model/profile.ts';
 import type { Command, Scenario, Topology } from '../../../model/scenario.ts';
+import { SO_USE_REAL_TIME } from '../stepping/realTimeAdvice.ts';
 import { unlike } from './unlike.ts';
 
 /** The first scenario is repeated, and then one in so many. */
@@ -111,7 +112,7 @@ async function repeat(
     const answers = fields.flatMap((key) => unlike(key, before.get(key), now.get(key))).slice(0, MOST_ANSWERS);
     const place = `in '${field}' after step ${commands.length} (${commands.at(-1)?.do ?? 'the start'})`;
     throw new DisagreementError(
-      `the frontend is not deterministic: two runs of a scenario differ ${place}. Use ?clock=real`,
+      `the frontend is not deterministic: two runs of a scenario differ ${place}${SO_USE_REAL_TIME}`,
       { scenario: { ...setting, commands, choices: commands.map(() => []) }, step: commands.length, answers },
     );
   }

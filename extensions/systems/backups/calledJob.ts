@@ -7,7 +7,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { durations } from '../../host/durations.ts';
 import { Scope } from '../../host/processes/scope.ts';
-import { DriverError, type Run, Stopped, seconds } from '../history/run.ts';
+import { DriverError, type Run, Stopped, seconds, THREW } from '../history/run.ts';
 import { Runs } from './checks/runs.ts';
 import type { Backups, FaultName, SourceFault } from './driver.ts';
 import { Interception } from './interception.ts';
@@ -63,7 +63,7 @@ export class CalledJob implements Job {
     await this.store.countRefusals();
     const { hit, crash, wasDenied, failure } = this.runs.latest;
     if (failure !== undefined && this.store.repository.finished === 0 && !driver.judgesFirstRun)
-      throw new DriverError('backup', `threw: ${failure}`);
+      throw new DriverError('backup', `${THREW} ${failure}`);
     if (driver.sourceDamage) observed.source.record(run, (await driver.sourceDamage()) ?? '');
     if (driver.unlock && (hit || crash || wasDenied || failure)) await run.attempt('unlock', () => driver.unlock?.());
     await this.store.listAtRest();

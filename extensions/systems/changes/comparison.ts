@@ -202,7 +202,7 @@ export async function differencesOf(records: Both<CaseRecord>, options: RepeatOp
       for (const side of sides) {
         options.onStep(`repeating what seems to differ on the ${side}, round ${round} of at most ${ROUNDS}`);
         await play(side, measuresSpeed);
-        if (options.isOver()) throw new TargetError('unable', 'the time was over (see --time)');
+        if (options.isOver()) throw new TargetError('unable', 'the run was interrupted, or its --time was over');
       }
       cells = cells.filter(({ repeats, column, worse }) => sideThatCostsMore(repeats, column, speeds) === worse);
     }

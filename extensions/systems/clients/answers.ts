@@ -9,7 +9,7 @@ import type { Answer } from '../stores/driver/store.ts';
 /** The call has certainly changed nothing: it was never sent, or the protocol documents its error as a refusal. */
 export class Refusal extends Error {
   constructor(cause: unknown) {
-    super(messageOf(cause));
+    super(messageOf(cause), { cause });
   }
 }
 

@@ -77,3 +77,6 @@ export interface ReplicationClient extends Client {
 
 /** The rejection of `leads` for a server that answers, but is not yet a member of any cluster. */
 export class NoRole extends Error {}
+
+/** The options of a client do not fit the servers, which no waiting will cure. */
+export class Misfit extends Error {}

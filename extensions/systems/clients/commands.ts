@@ -138,7 +138,7 @@ export class CommandClient implements CommandCalls {
     input.on('error', () => {}).end();
     const printed = await wholeOutput(output, 'latin1');
     const failure = await ended;
-    if (failure !== undefined) throw new Error(`the command ${failure}`);
+    if (failure !== undefined) throw new Error(`the command ${failure.message}`, { cause: failure });
     return printed;
   }
 

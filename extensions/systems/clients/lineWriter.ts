@@ -6,7 +6,7 @@
 import type { Readable } from 'node:stream';
 import { clip } from '../../../reports/text.ts';
 import { durations } from '../../host/durations.ts';
-import type { Running } from '../../host/processes/output.ts';
+import type { CommandFailure, Running } from '../../host/processes/output.ts';
 import { redact, redactOutput } from '../../host/processes/secrets.ts';
 import { DriverError, seconds } from '../history/run.ts';
 
@@ -41,7 +41,7 @@ export class LineWriter {
   isClosed = false;
   /** Resolves once the command has ended, and all its writes are answered. */
   readonly ended: Promise<void>;
-  readonly #waiting = new Map<string, (failure?: string) => void>();
+  readonly #waiting = new Map<string, (failure?: string, cause?: CommandFailure) => void>();
   #timer: NodeJS.Timeout | undefined;
   #hasAnswered = false;
   #hasWaitedInVain = false;
@@ -61,7 +61,9 @@ export class LineWriter {
   /** Sends a line that begins with the id. Rejects unless the command prints that id alone. */
   send(id: string, line: string): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, (failure) => (failure === undefined ? resolve() : reject(new Error(failure))));
+      this.#waiting.set(id, (failure, cause) =>
+        failure === undefined ? resolve() : reject(new Error(failure, { cause })),
+      );
       this.running.input.write(`${line}\n`);
     });
   }
@@ -101,12 +103,12 @@ export class LineWriter {
     ).unref();
   }
 
-  #end(failure: string | undefined): void {
+  #end(failure: CommandFailure | undefined): void {
     clearTimeout(this.#timer);
     this.isClosed = true;
     const advice = 'it must print each id that it reads once that is safe, or else use $ID ($$ID in a compose file)';
     if (failure === undefined) this.#complain(`ended without printing an id; ${advice}`);
-    for (const resolve of this.#waiting.values()) resolve(`the writer ${failure ?? 'has ended'}`);
+    for (const resolve of this.#waiting.values()) resolve(`the writer ${failure?.message ?? 'has ended'}`, failure);
   }
 
   #complain(problem: string): void {

@@ -14,6 +14,7 @@ import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
 import {
   type Client,
   type ClientOptions,
+  Misfit,
   NoRole,
   type Operations,
   type ReplicationClient,
@@ -80,7 +81,7 @@ export function primaryTest(hello: (node: string) => Promise<Readonly<Record<str
   let latest = '';
   return async (node) => {
     const { ismaster, secondary, arbiterOnly, electionId = '', info } = await hello(node);
-    if (arbiterOnly) throw new Error('it is an arbiter, which holds no data: take it out of nodes');
+    if (arbiterOnly) throw new Misfit('it is an arbiter, which holds no data: take it out of nodes');
     if (!ismaster && !secondary) throw new NoRole(`it is neither primary nor secondary${info ? ` (${info})` : ''}`);
     if (!ismaster || String(electionId) < latest) return false;
     latest = String(electionId);

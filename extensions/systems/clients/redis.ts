@@ -13,7 +13,7 @@ import { secret } from '../../host/processes/secrets.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf, endpointOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
-import { type ClientOptions, type Operations, type ReplicationClient, someValues } from './client.ts';
+import { type ClientOptions, Misfit, type Operations, type ReplicationClient, someValues } from './client.ts';
 import { Connections, type Connector } from './connections.ts';
 import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
@@ -106,8 +106,8 @@ async function monitoredBy(
     options.nodes.find((node) => authorityOf(options, node) === `${host}:${port}`);
   const { nodeAt = listedAt } = options;
   const monitored = await client.command(sentinel, 'SENTINEL', 'MASTERS').catch((error: unknown) => {
-    const advice = /NOAUTH|WRONGPASS/.test(messageOf(error)) ? ' (see sentinelPassword)' : '';
-    throw new Error(`${sentinel}: ${messageOf(error)}${advice}`);
+    const said = `${sentinel}: ${messageOf(error)}`;
+    throw /NOAUTH|WRONGPASS/.test(said) ? new Misfit(`${said} (see sentinelPassword)`) : new Error(said);
   });
   const addresses = (Array.isArray(monitored) ? monitored : []).map((fields: readonly unknown[]) => {
     const field = (name: string) => String(fields[fields.indexOf(name) + 1]);
@@ -116,7 +116,7 @@ async function monitoredBy(
   const [node] = addresses.flatMap(([host, port]) => nodeAt(host, port) ?? []);
   if (node !== undefined) return node;
   const named = addresses.map((address) => address.join(':')).join(', ') || 'nothing';
-  throw new Error(`${sentinel} monitors ${named}, which is no address of a node`);
+  throw new Misfit(`${sentinel} monitors ${named}, which is no address of a node`);
 }
 
 /** Sentinel's protocol for clients: ask a Sentinel for the primary, and then verify its role. */
@@ -142,7 +142,7 @@ async function infoOf(command: RedisClient['command'], server: string, section: 
 
 function versionIn(info: string): string {
   if (/^redis_mode:cluster|^server_mode:cluster/m.test(info))
-    throw new Error('this is Redis Cluster, which is sharded; the client redis needs a primary with its replicas');
+    throw new Misfit('this is Redis Cluster, which is sharded; the client redis needs a primary with its replicas');
   const valkey = /^valkey_version:(\S+)/m.exec(info)?.[1];
   return valkey === undefined ? `Redis ${/^redis_version:(\S+)/m.exec(info)?.[1]}` : `Valkey ${valkey}`;
 }

@@ -12,6 +12,7 @@ import { retry } from '../../host/processes/attempts.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { answerTo, Refusal } from './answers.ts';
 import type { Client, ClientOptions, Operations } from './client.ts';
+import { Misfit } from './client.ts';
 import { Connections } from './connections.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
@@ -98,7 +99,7 @@ class Router {
     if (kind === undefined) throw isRedisRefusal(error) ? new Refusal(error) : error;
     const node = this.options.nodeAt(host, Number(port));
     if (node === undefined)
-      throw new Refusal(`the cluster redirects to ${host}:${port}, which is no address of a node`);
+      throw new Refusal(new Misfit(`the cluster redirects to ${host}:${port}, which is no address of a node`));
     if (kind === 'MOVED') this.#owners.set(tag, node);
     return { tag, command, asking: kind === 'ASK' ? node : undefined };
   }
@@ -161,7 +162,8 @@ export async function redisClusterClient(options: RedisClusterOptions): Promise<
     const open = [...own.matchAll(/\[(\d+)-([<>])-/g)];
     return open.map(([, slot, way]) => `the move of slot ${slot} ${way === '>' ? 'from' : 'to'} ${node}`);
   }
-  const named = (node: string) => (error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`));
+  const named = (node: string) => (error: unknown) =>
+    Promise.reject(new Error(`${node}: ${messageOf(error)}`, { cause: error }));
   return adopted<Client>(options, {
     async prepare(waitMs): Promise<Operations & Pick<Store, 'openMoves'>> {
       await retry(() => Promise.all(inUse().map(expectJoined)), waitMs);

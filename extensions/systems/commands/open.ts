@@ -9,7 +9,7 @@ import { dirname, resolve } from 'node:path';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { readAs } from '../../../fixtures/fileForm.ts';
 import { durations } from '../../host/durations.ts';
-import { endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
+import { CommandFailure, endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
 import { kill, type PipedProcess, Processes } from '../../host/processes/processes.ts';
 import { noteSecretsOfCommands } from '../../host/processes/secrets.ts';
 import { noteSecretsOfFile } from '../../host/processes/settings.ts';
@@ -164,7 +164,9 @@ class CommandNode implements CommandCalls {
       const env = { ...this.#variables, ...variables };
       const child = this.processes.launch(NODE, 'sh', this.#shellWords(command), { env, mayFail: true });
       children.push(child);
-      const ended = once(child, 'close').then(() => (child.exitCode === 0 ? undefined : endOf(child)));
+      const ended = once(child, 'close').then(() =>
+        child.exitCode === 0 ? undefined : new CommandFailure(endOf(child), child.exitCode),
+      );
       return { input: child.stdin, output: child.stdout, ended };
     });
     return {
@@ -202,7 +204,7 @@ class CommandNode implements CommandCalls {
       if (child.exitCode === 0) return undefined;
       const failure = `${endOf(child)}${life.end === undefined ? lastLines(tailOf(this.#log)) : ''}`;
       if (!isLockedOut()) life.end ??= `a command ${failure}`;
-      return failure;
+      return new CommandFailure(failure, child.exitCode);
     });
     return { input: child.stdin, output: child.stdout, ended };
   }

@@ -16,7 +16,7 @@ import { failedHealthCheckOf } from '../../host/containers/health.ts';
 import { COPY_LABEL } from '../../host/containers/removal.ts';
 import { Shell } from '../../host/containers/shell.ts';
 import { durations } from '../../host/durations.ts';
-import type { Running } from '../../host/processes/output.ts';
+import { CommandFailure, type Running } from '../../host/processes/output.ts';
 import type { Exit, Resource } from '../../host/processes/scope.ts';
 import type { Address } from '../clients/client.ts';
 import type { Launch } from '../clients/protocol.ts';
@@ -233,13 +233,19 @@ export class Stack implements Resource {
     const { exitCode, output } = await executeUntil(signal, await this.containerOf(service), command);
     if (exitCode === 0) return;
     const said = withoutPasswords(output).trim().slice(-400);
-    throw new Error(`a command in ${service} ended with exit code ${exitCode}${said && `: ${said}`}`);
+    throw new CommandFailure(
+      `a command in ${service} ended with exit code ${exitCode}${said && `: ${said}`}`,
+      exitCode,
+    );
   }
 
   /** Starts a shell command whose input and output the caller has. */
   launch(service: string, script: string, environment: Readonly<Record<string, string>>): Running {
     const { ended, ...streams } = launchIn(this.containerOf(service), { command: ['sh', '-c', script], environment });
-    return { ...streams, ended: ended.then((failure) => failure && withoutPasswords(failure).slice(0, 500)) };
+    return {
+      ...streams,
+      ended: ended.then((failure) => failure?.saying(withoutPasswords(failure.message).slice(0, 500))),
+    };
   }
 
   /** The end of the log of each of the user's services. */

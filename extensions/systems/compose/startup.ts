@@ -3,7 +3,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { durations } from '../../host/durations.ts';
-import { type Client, NoRole, type Operations } from '../clients/client.ts';
+import { CommandFailure } from '../../host/processes/output.ts';
+import { type Client, Misfit, NoRole, type Operations } from '../clients/client.ts';
+import { CommandError } from '../clients/lineWriter.ts';
 import { within } from '../history/run.ts';
 import type { Command } from './file/block.ts';
 import type { DeclaredCluster } from './file/cluster.ts';
@@ -30,14 +32,16 @@ class Lasting extends Error {
 /** A node has ended for good during a start, or ends whenever it is started. */
 export class NodeEnded extends Error {}
 
+/** Whether the error, or one that has led to it, is a mistake in the block. */
+function isMistake(error: unknown): boolean {
+  if (error instanceof Misfit || error instanceof CommandError) return true;
+  if (error instanceof CommandFailure) return error.couldNotRun;
+  return error instanceof Error && isMistake(error.cause);
+}
+
 function classified(error: unknown): unknown {
   const message = messageOf(error);
-  if (
-    /Redis Cluster|is an arbiter|no address of a node|sentinelPassword|could not be run|exit code 12[67]|each line must be/.test(
-      message,
-    )
-  )
-    return new Lasting(message);
+  if (isMistake(error)) return new Lasting(message);
   if (error instanceof Lasting || !REFUSED_LOGIN.test(message)) return error;
   return new Lasting(`${message}. Check user, password and database in x-tabletproof`);
 }
@@ -143,6 +147,7 @@ export async function runSetup(stack: Stack, client: Client, commands: readonly 
   const answers = (node: string) => expectAnswer(client, node);
   // A command may need another node, which can be slower to start than its own.
   async function fail(error: unknown): Promise<never> {
+    if (isMistake(error)) throw error;
     if (nodeEndpoints.length === 0) throw new Lasting(messageOf(error), durations.compose.unknownStartMs);
     const asked = await Promise.allSettled(nodeEndpoints.flatMap(({ name }) => (stack.has(name) ? answers(name) : [])));
     throw asked.every(({ status }) => status === 'fulfilled') ? new Lasting(messageOf(error)) : error;
@@ -163,7 +168,9 @@ export function soleLeader(stack: Stack, client: Client, declared: string | unde
   const { block, protocol, nodeEndpoints } = stack.blueprint.cluster;
   const nodes = nodeEndpoints.map(({ name }) => name);
   const ask = (node: string) =>
-    client.leads(node).catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`)));
+    client
+      .leads(node)
+      .catch((error: unknown) => Promise.reject(new Error(`${node}: ${messageOf(error)}`, { cause: error })));
   const what = nodes.length === 1 ? 'the server does not serve' : 'the nodes do not form a cluster';
   return patiently(stack, what, async () => {
     const answers = await Promise.all(nodes.map(ask));
@@ -196,7 +203,9 @@ export async function expectJoined(stack: Stack, { readNode }: Operations): Prom
   const read = (node: string) =>
     readNode?.(node).catch((error: unknown) => {
       const said = `${node}: ${messageOf(error)}`;
-      throw NO_TABLE.test(said) ? new Lasting(`${said}, although another node has created it`) : new Error(said);
+      throw NO_TABLE.test(said)
+        ? new Lasting(`${said}, although another node has created it`)
+        : new Error(said, { cause: error });
     });
   const { nodes } = stack.blueprint.cluster;
   await patiently(stack, 'the nodes do not form a cluster', () => Promise.all(nodes.map(read)));

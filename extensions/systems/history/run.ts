@@ -23,7 +23,7 @@ export class DriverError extends Error {
     readonly method: string,
     problem: string,
   ) {
-    super(redactSecrets(`the driver's ${method}() ${problem}`));
+    super(redactSecrets(`${methodText(method)} ${problem}`));
   }
 }
 
@@ -69,7 +69,7 @@ export function withCauses(error: unknown, depth = 3): string {
 
 /** Why a call gave no answer within `ms`. */
 export function problemOf(outcome: Outcome<unknown>, ms: number): string {
-  return outcome.is === 'rejected' ? `threw: ${withCauses(outcome.error)}` : `did not return within ${seconds(ms)}`;
+  return outcome.is === 'rejected' ? `${THREW} ${withCauses(outcome.error)}` : `did not return within ${seconds(ms)}`;
 }
 
 /** Such as `1.5 s` or `20 ms`. */
@@ -344,3 +344,11 @@ export class Run {
     }
   }
 }
+
+/** How messages name a method of a driver. */
+export function methodText(method: string): string {
+  return `the driver's ${method}()`;
+}
+
+/** What stands between a method and its error. The owner of a file has written no code, and reads another word. */
+export const THREW = 'threw:';

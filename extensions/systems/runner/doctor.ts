@@ -10,6 +10,7 @@ import type { SystemDriver } from '../scenarios/driver.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import type { Instance, Played } from './instance.ts';
 import type { Plan } from './plan.ts';
+import { misspellings } from './plan.ts';
 
 type Play = (scenario: SystemScenario) => Promise<Played>;
 
@@ -45,10 +46,12 @@ function faultChecks(driver: SystemDriver, { offered }: Plan): readonly Check[] 
 
 /** The checks of an open system, and what keeps properties from passing. */
 export function doctorChecks(
-  { driver, kind: { name: system } }: Pick<Instance, 'driver' | 'kind'>,
+  { driver, kind }: Pick<Instance, 'driver' | 'kind'>,
   plan: Plan,
   play: Play,
 ): readonly Check[] {
+  const system = kind.name;
+  const misspelt = misspellings(kind, driver);
   const stated = (name: string, finding: Finding): Check => ({ name, run: async () => finding });
   const blocked = new Map(
     plan.goals.flatMap(({ decides, obstacle }) => (obstacle ? [[decides.join(', '), obstacle] as const] : [])),
@@ -61,8 +64,6 @@ export function doctorChecks(
       stated(id, { level: status === 'not checked' ? 'warning' : 'ok', found: `${status}: ${reason}` }),
     ),
     ...faultChecks(driver, plan),
-    ...plan.notTried.map((found) =>
-      stated('not tried', { level: found.includes('did you mean') ? 'warning' : 'ok', found }),
-    ),
+    ...plan.notTried.map((found) => stated('not tried', { level: misspelt.includes(found) ? 'warning' : 'ok', found })),
   ];
 }

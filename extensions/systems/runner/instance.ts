@@ -247,7 +247,7 @@ export class Instance {
       const { settleMs } = this.driver;
       const unit = settleMs < 1000 ? [`settleMs is only ${settleMs}, and counts milliseconds`] : [];
       const hints = run.step < 0 ? await startupHints(this.scope) : this.scope.crashes();
-      error.message = run.redact([inOwnersWords(error.message, this.driver), ...unit, ...hints].join('; '));
+      error.message = run.redact([inOwnersWords(error, this.driver), ...unit, ...hints].join('; '));
     }
     return run.redact(messageOf(error));
   }

@@ -119,6 +119,13 @@ function lackingFor(goals: readonly AnyGoal[], driver: SystemDriver): readonly s
   return [...needed].filter((name) => Reflect.get(driver, name) === undefined);
 }
 
+/** The lines of `notTried` about members of the driver whose names are nearly right. */
+export function misspellings(kind: AnyKind, driver: SystemDriver): readonly string[] {
+  return nearMisses(kind, driver).map(
+    ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,
+  );
+}
+
 function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection): Pick<Plan, 'offered' | 'notTried'> {
   const names = namesIn(nemesis);
   const { faults = [] } = kind;
@@ -133,9 +140,7 @@ function faultsFor(kind: AnyKind, driver: SystemDriver, { nemesis }: Selection):
     offered: unused.length === 0 ? driver : validated({ ...membersIn(kind, driver), unavailable }).driver,
     notTried: [
       ...failedMethods(kind, driver).map((reason) => `all that needs a method which does not work: ${reason}`),
-      ...nearMisses(kind, driver).map(
-        ([given, meant]) => `the driver's ${given}, which the kit does not know (did you mean ${meant}?)`,
-      ),
+      ...misspellings(kind, driver),
       ...unused.map(({ fault, reason }) => `${fault.title} (${reason})`),
       ...(kind.notTried?.(driver) ?? []),
     ],

@@ -332,7 +332,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     await this.#lanes.endStarts();
     const closing = this.#lanes.all.map(({ system }) => {
       const isHealthy = system?.instance.isReusable;
-      const told = (problem: string) => inOwnersWords(new DriverError('close', problem).message, this.#prepared.driver);
+      const told = (problem: string) => inOwnersWords(new DriverError('close', problem), this.#prepared.driver);
       return system?.close((problem) => known ?? (isHealthy && problem ? told(problem) : undefined));
     });
     const stored = (await Promise.all(closing)).find((each) => each !== undefined);

@@ -3,6 +3,7 @@
  * to add the method. It also words a method's failure for those who have written no driver.
  */
 
+import { type DriverError, methodText, THREW } from '../history/run.ts';
 import type { SystemDriver } from './driver.ts';
 
 type Reasons = Pick<SystemDriver, 'unavailable'>;
@@ -15,7 +16,7 @@ export function adviceFor(lacking: readonly string[], { unavailable = {} }: Reas
 
 /** Whether the kit has taken a method from the driver because it never worked. The reason is then the method's error. */
 export function hasFailed(method: string, { unavailable = {} }: Reasons): boolean {
-  return [`the driver's ${method}()`, `${activityOf(method)} `].some((words) => unavailable[method]?.startsWith(words));
+  return [methodText(method), `${activityOf(method)} `].some((words) => unavailable[method]?.startsWith(words));
 }
 
 const activities: Readonly<Record<string, string>> = {
@@ -51,9 +52,11 @@ function activityOf(method: string): string {
 }
 
 /** The message of a method's failure in the words of the driver's owner, who may have written only a file. */
-export function inOwnersWords(message: string, { isFromFile }: Pick<SystemDriver, 'isFromFile'>): string {
-  if (!isFromFile) return message;
-  const reworded = (_: string, method: string, threw: string | undefined): string =>
-    `${activityOf(method)}${threw ? ' failed' : ''}`;
-  return message.replace(/the driver's (\w+)\(\)( threw)?/g, reworded);
+export function inOwnersWords(error: DriverError, { isFromFile }: Pick<SystemDriver, 'isFromFile'>): string {
+  if (!isFromFile) return error.message;
+  const reworded = (message: string, method: string): string =>
+    message
+      .replaceAll(`${methodText(method)} ${THREW}`, `${activityOf(method)} failed:`)
+      .replaceAll(methodText(method), activityOf(method));
+  return [error.method, ...Object.keys(activities)].reduce(reworded, error.message);
 }

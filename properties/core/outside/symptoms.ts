@@ -80,8 +80,7 @@ async function readReplicas(client: Client, tablet: TabletView, queried: readonl
 }
 
 function flawIn(outcome: Outcome, queried: readonly string[]): string | undefined {
-  if (outcome.kind === 'refused' && !outcome.message.includes('one by one'))
-    return `cannot be read: ${outcome.message}`;
+  if (outcome.kind === 'refused') return `cannot be read: ${outcome.message}`;
   if (outcome.kind !== 'answered') return undefined;
   const rowsOf = (load: string, among: readonly string[]): number => countOf(among, (each) => each === load);
   const odd = queried.find((load) => rowsOf(load, loadsIn(outcome)) !== rowsOf(load, queried));

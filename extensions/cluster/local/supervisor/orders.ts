@@ -89,4 +89,11 @@ export interface Order<Name extends OrderName = OrderName> {
 export type Reply = { readonly id: number; readonly result: string } | { readonly id: number; readonly error: string };
 
 /** A message from the supervisor: an answer, or that a node has ended by itself. */
-export type Message = Reply | { readonly host: string; readonly death: string };
+export type Message = Reply | { readonly host: string; readonly death: Ending };
+
+/** Why a cluster is gone. */
+export interface Ending {
+  readonly why: string;
+  /** Whether a node has ended by itself. One that the kernel has killed for its memory has not crashed. */
+  readonly isCrash: boolean;
+}

@@ -6,7 +6,7 @@ import type { Disk } from '../../../host/disks/disk.ts';
 import { configureHome, diskIn, makeHome, mountFaultyDisks, mountPlainDisks, removeHome } from './home.ts';
 import { NodeLogs } from './logs.ts';
 import type { Network } from './network.ts';
-import type { Given, NodeSpec, ScriptRun, SupervisorFiles } from './orders.ts';
+import type { Ending, Given, NodeSpec, ScriptRun, SupervisorFiles } from './orders.ts';
 
 /** The last lines of a process arrive after the news of its end. */
 const LAST_LINES_MS = 100;
@@ -18,13 +18,13 @@ export class Processes {
   readonly logs: NodeLogs;
   readonly #supervisorFiles: SupervisorFiles;
   readonly #network: Network;
-  readonly #onDeath: (host: string, message: string) => void;
+  readonly #onDeath: (host: string, death: Ending) => void;
   readonly #nodes = new Map<string, NodeSpec>();
   readonly #faultyDisks = new Map<string, readonly Disk[]>();
   readonly #running = new Map<string, ChildProcess>();
 
   /** @param onDeath called for a node that ends although nobody has killed it */
-  constructor(supervisorFiles: SupervisorFiles, network: Network, onDeath: (host: string, message: string) => void) {
+  constructor(supervisorFiles: SupervisorFiles, network: Network, onDeath: (host: string, death: Ending) => void) {
     this.logs = new NodeLogs(supervisorFiles.logFiles);
     this.#supervisorFiles = supervisorFiles;
     this.#network = network;
@@ -53,7 +53,8 @@ export class Processes {
       if (this.#running.get(host) !== child) return;
       this.#running.delete(host);
       const ended = `${name} (${host}) ${endText(code, crash ?? signal)}`;
-      setTimeout(() => this.#onDeath(host, `${ended}. ${this.logs.lastWords(host)}`), LAST_LINES_MS);
+      const isCrash = (crash ?? signal) !== 'SIGKILL';
+      setTimeout(() => this.#onDeath(host, { why: `${ended}. ${this.logs.lastWords(host)}`, isCrash }), LAST_LINES_MS);
     });
   }
 

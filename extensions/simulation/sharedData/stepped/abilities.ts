@@ -1,6 +1,7 @@
 import { type Capability, TargetError } from '../../../../adapters/adapter.ts';
 import type { Command, Topology } from '../../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../../model/snapshot/commands.ts';
+import { SO_USE_REAL_TIME } from '../../stepping/realTimeAdvice.ts';
 import { statementRefusal } from '../../stepping/statements.ts';
 import * as RealTime from '../abilities.ts';
 import { alterRefusal } from './alters.ts';
@@ -41,6 +42,6 @@ export function specIn(topology: Topology): SharedDataSpec {
   if (spec.volumes[0]?.location === BUILTIN_LOCATION && spec.computeNodes.length > 0) return spec;
   throw new TargetError(
     'unable',
-    `the scenario needs a compute node and its first volume at ${BUILTIN_LOCATION}, or ?clock=real`,
+    `on a virtual clock, a scenario needs a compute node and its first volume at ${BUILTIN_LOCATION}${SO_USE_REAL_TIME}`,
   );
 }

@@ -1,3 +1,4 @@
+import { constants } from 'node:os';
 import { mustDo } from '../../../../adapters/starrocks/connection/ask.ts';
 import { eventually } from '../../../../adapters/starrocks/live/patience.ts';
 import { sharedPlainStatement } from '../../../../adapters/starrocks/statements/script.ts';
@@ -205,6 +206,6 @@ async function whyEnded(supervisor: Supervisor, error: unknown): Promise<string>
   const how = await eventually(EXIT_MS, async () => (await supervisor.order('howEnded', null)) ?? undefined, 50, 50);
   if (how === undefined) throw error;
   const why = supervisor.logs.whyEnded(how);
-  if (!how.startsWith('exit') || why.includes('out of memory')) throw new SteppingError(why);
+  if (how in constants.signals || supervisor.logs.showsLackOfMemory()) throw new SteppingError(why);
   return why;
 }

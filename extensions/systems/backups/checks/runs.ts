@@ -234,7 +234,7 @@ export class Runs implements View {
       this.point = undefined;
       // The disk has lost nothing, so the job was only killed.
       if (this.cause?.fault === 'power')
-        this.cause = { ...this.cause, text: this.cause.text.replace('power lost', 'killed'), fault: 'kill' };
+        this.cause = { ...this.cause, text: this.cause.text.replace(causes.power, causesInFolder.kill), fault: 'kill' };
     }
     this.context.note('store', crash.text);
   }

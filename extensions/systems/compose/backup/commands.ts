@@ -1,7 +1,7 @@
 /** Runs the commands of a compose file's backup in the containers of its service. */
 
 import { stripVTControlCharacters } from 'node:util';
-import { endOfOutput, LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
+import { type CommandFailure, endOfOutput, LONGEST_TAIL, lastLines } from '../../../host/processes/output.ts';
 import { JobError } from '../../backups/job/errors.ts';
 import { placeOf } from '../file/read.ts';
 import { withoutPasswords } from '../file/secrets.ts';
@@ -31,8 +31,8 @@ const scripts: Readonly<Record<BackupCommandName, string>> = {
 export interface CommandEnd {
   /** The end of what it has printed. */
   readonly output: string;
-  /** A sentence with its exit code and its last words; absent if it has succeeded. */
-  readonly failure?: string;
+  /** Its message is a sentence with the exit code and the last words. Absent if the command has succeeded. */
+  readonly failure?: CommandFailure;
 }
 
 /** The last words of a command, as the end of a sentence. */
@@ -71,7 +71,8 @@ export class BackupCommands {
         `list prints more than ${LONGEST_TAIL} characters; it should print only the ids of the backups`,
       );
     if (failure === undefined) return { output };
-    return { output, failure: `${name} ${failure}${name === 'list' ? '' : lastWordsOf(output)}` };
+    const lastWords = name === 'list' ? '' : lastWordsOf(output);
+    return { output, failure: failure.saying(`${name} ${failure.message}${lastWords}`) };
   }
 
   /** The error for a command that does not do what the block promises. */

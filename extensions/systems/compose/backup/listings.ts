@@ -6,6 +6,7 @@
 import { basename } from 'node:path';
 import { messageOf } from '../../../../fixtures/errors.ts';
 import { sumOf } from '../../../../model/util/lists.ts';
+import type { CommandFailure } from '../../../host/processes/output.ts';
 import type { ComparedSnapshot } from '../../backups/driver.ts';
 import { hasDateOf, hasRealTime } from '../../backups/job/clock.ts';
 import { type Restored, Restores } from '../../backups/job/restores.ts';
@@ -23,8 +24,10 @@ const DAY_MS = 86_400_000;
 const MOST_NAMED = 3;
 /** Nothing, compressed. The dump of any database is larger. */
 const EMPTY_BYTES = 64;
-/** How programs say that a pattern or a folder has no files. */
-const NOTHING_THERE = /exit code 1$|No such file or directory/;
+
+/** How programs say that a pattern or a folder has no files: `grep` by a silent exit code of 1, and `ls` in words. */
+const foundNothing = ({ exitCode, errors }: CommandFailure): boolean =>
+  (exitCode === 1 && errors === '') || errors.includes('No such file or directory');
 
 const ownFiles = (id: string, contents: Contents): readonly string[] =>
   [...contents.keys()].filter((path) => path.includes(basename(id)));
@@ -44,6 +47,8 @@ export class ComposeListings {
   readonly #versions = new Map<string, number>();
   /** The results of the listing under way, by the stamps of their files. Hard links need only one restore. */
   readonly #ofLinks = new Map<string, Comparison>();
+  /** The backups for whose restore a program was missing. */
+  readonly #unrunnable = new Set<string>();
   #replaysLog = false;
   #hasWorked = false;
   #underWay: Promise<readonly ComparedSnapshot[]> | undefined;
@@ -116,8 +121,8 @@ export class ComposeListings {
     const ids = [...new Set(output.split('\n').map((line) => line.trim()))].filter(Boolean);
     if (ids.length > MOST_SNAPSHOTS)
       throw commands.mistake(`list prints ${ids.length} lines, and the limit is ${MOST_SNAPSHOTS}`);
-    if (failure === undefined || (this.#hasWorked && ids.length === 0 && NOTHING_THERE.test(failure))) return ids;
-    throw this.#hasWorked ? new Error(failure) : commands.mistake(`after the first run, ${failure}`);
+    if (failure === undefined || (this.#hasWorked && ids.length === 0 && foundNothing(failure))) return ids;
+    throw this.#hasWorked ? new Error(failure.message) : commands.mistake(`after the first run, ${failure.message}`);
   }
 
   /** A job that has stored too little to hold the data is flawed. Where it has stored enough, `restore` is more likely wrong. */
@@ -147,7 +152,7 @@ export class ComposeListings {
       );
     if (bytes > SAMPLE_BYTES / 2 && !layout.isOffline)
       throw commands.mistake(`after the first run, the restore of "${first.id}" fails: ${first.problem}`);
-    if (first.hasRestoreFailed && (layout.isOffline || /exit code 12[67]/.test(first.problem ?? '')))
+    if (first.hasRestoreFailed && (layout.isOffline || this.#unrunnable.has(first.id)))
       throw commands.mistake(`after the first run and with SNAPSHOT="${first.id}", ${first.problem}`);
   }
 
@@ -201,7 +206,8 @@ export class ComposeListings {
     const beganMs = performance.now();
     if (!layout.isOffline) await database.startEmpty();
     const { output, failure } = await commands.attempt('restore', { SNAPSHOT: id });
-    if (failure !== undefined) return { restorable: false, problem: failure, hasRestoreFailed: true };
+    if (failure?.couldNotRun) this.#unrunnable.add(id);
+    if (failure !== undefined) return { restorable: false, problem: failure.message, hasRestoreFailed: true };
     try {
       // A restored server must not archive its log among that of the live one.
       await bucket?.denyUploads(true);

@@ -63,7 +63,7 @@ export class ComposeNights {
     });
     const load = this.#fault === 'changing' ? this.#load(() => hasEnded) : undefined;
     await Promise.all([this.#inTheMiddle(() => hasEnded), load]);
-    const { failure } = await running;
+    const failure = (await running).failure?.message;
     await this.fill(false);
     if (failure !== undefined && !this.#hasWorked) {
       const program = remoteProgramOf(viewOf(layout.cluster.project, layout.backup.service), layout.backup.run);

@@ -109,7 +109,7 @@ async function openCopy(starts: FirstStart, layout: BackupLayout, isFirst: boole
   }
   await parts.structure.create();
   const { failure } = await commands.attempt('setup');
-  if (failure !== undefined) throw commands.mistake(failure);
+  if (failure !== undefined) throw commands.mistake(failure.message);
   const listings = new ComposeListings(parts);
   const nights = new ComposeNights(parts, listings);
   async function unlock(): Promise<void> {

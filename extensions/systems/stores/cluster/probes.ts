@@ -4,7 +4,7 @@
  * on the store, as a write without a quorum.
  */
 
-import { DriverError } from '../../history/run.ts';
+import { DriverError, methodText } from '../../history/run.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import type { Outages } from '../state/outages.ts';
@@ -50,6 +50,6 @@ export class Probes {
     if (held === undefined || !isStillAbsent()) return;
     const method = outage === undefined ? 'cutLinks' : outage.effect === 'frozen' ? 'freeze' : 'stop';
     const evidence = `${node} answers with ${held.key}, which was written while it was ${outage ? 'down' : 'cut off'}`;
-    throw new DriverError(method, `had no effect, or the driver's readNode() asks another node: ${evidence}`);
+    throw new DriverError(method, `had no effect, or ${methodText('readNode')} asks another node: ${evidence}`);
   }
 }

@@ -7,6 +7,7 @@
 import * as fc from 'fast-check';
 import { between, flag, oneOf, optional, text } from '../../../../model/util/schema.ts';
 import { straceObstacle } from '../../../host/fileSystem/index.ts';
+import { needsPowerLoss } from '../../../host/fileSystem/states.ts';
 import type { FixedGoal } from '../../scenarios/check.ts';
 import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import { propertiesOfSearch, wasSearched } from '../crashPoints/check.ts';
@@ -53,11 +54,6 @@ const thorough: readonly Search[] = [
   'first-start',
 ];
 
-/** A stored finding is replayed on the states of its form, whatever the driver promises. */
-function needsPowerLoss(form = ''): boolean {
-  return form.includes(' lost between ') && !form.includes('nothing lost between ');
-}
-
 async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Promise<void> {
   const { nodes } = cluster;
   const { driver, run } = nodes;
@@ -74,6 +70,7 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
     pick: step.pick ?? 0,
     form: step.form,
     isStrict: step.strictPosix ?? driver.strictPosix ?? false,
+    // A stored finding is replayed on the states of its form, whatever the driver promises.
     isKillOnly: !promisesPower(driver) && !needsPowerLoss(step.form),
     isOptional: step.optional ?? false,
   });

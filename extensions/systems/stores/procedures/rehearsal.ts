@@ -6,7 +6,7 @@
 import { texts } from '../../../../model/util/schema.ts';
 import { durations } from '../../../host/durations.ts';
 import { answerOf } from '../../history/answers.ts';
-import { DriverError, type Outcome, problemOf, type Run, Stopped, seconds } from '../../history/run.ts';
+import { DriverError, type Outcome, problemOf, type Run, Stopped, seconds, THREW } from '../../history/run.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { longestStallMs } from '../driver/budget.ts';
 import { replicationOf } from '../driver/design.ts';
@@ -271,7 +271,7 @@ export class Rehearsal {
 
   /** A command does not throw in the eyes of whoever has written it in a file. */
   #failure({ text, place }: ProcedureStep, problem: string): string {
-    return `${place === undefined ? '' : `${place}: `}"${text}" ${problem.replace('threw:', 'failed:')}`;
+    return `${place === undefined ? '' : `${place}: `}"${text}" ${problem.replace(THREW, 'failed:')}`;
   }
 
   #tell(is: Milestone['is'], text: string): void {

@@ -44,12 +44,11 @@ export class RealBackends implements BackendGroup {
     );
     const { gone } = nodes.supervisor;
     try {
-      return await Promise.race([Promise.all(running), gone.then((why) => Promise.reject(new GoneError(why)))]);
+      return await Promise.race([Promise.all(running), gone.then(({ why }) => Promise.reject(new GoneError(why)))]);
     } catch (error) {
-      const why = await within(DYING_MS, gone, undefined);
+      const ending = await within(DYING_MS, gone, undefined);
       await this.close();
-      // A backend that the kernel has killed for its memory has not crashed.
-      if (why !== undefined && /^\S+ \S+ has ended with/.test(why)) throw new BackendCrash(why);
+      if (ending?.isCrash) throw new BackendCrash(ending.why);
       throw error instanceof TargetError ? error : new TargetError('unable', String(error));
     }
   }

@@ -115,10 +115,12 @@ export class Versions {
   }
 
   #problemWith(found: Files, version: number): string {
-    const problem = differences(found, this.#files(version, false)).join(', ');
+    const wanted = this.#files(version, false);
+    const problem = differences(found, wanted).join(', ');
     if (problem === '' || !this.#amended.has(version)) return problem;
     if (differences(found, this.#files(version, true)).length === 0) return '';
-    return /missing|instead/.test(problem) ? problem : 'it mixes data from before and after the change';
+    const hasAllSizes = wanted.entries().every(([name, right]) => found.get(name)?.length === right.length);
+    return hasAllSizes ? 'it mixes data from before and after the change' : problem;
   }
 
   #files(version: number, isAmended: boolean): Files {

@@ -79,8 +79,8 @@ export class PowerCuts {
     folder.write(image);
     const [unwritten] = differences(image, folder.read());
     if (unwritten !== undefined) return { states: 0, text: `${unwritten} could not be given its state after the loss` };
-    const { text, rule } = explain(model, state);
-    const words = state.loss.rule === 'nothing' ? text.replace(/^killed/, 'power lost') : `${text} (${rule})`;
+    const { text, rule } = explain(model, state, [], true);
+    const words = state.loss.rule === 'nothing' ? text : `${text} (${rule})`;
     return { states: states.length, text: words };
   }
 }
