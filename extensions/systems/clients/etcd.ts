@@ -16,6 +16,7 @@ import { etcdCatchUp } from './etcdCatchUp.ts';
 import { etcdSwitchover } from './etcdSwitchover.ts';
 import { type Isolation, isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
+import { expectLocalLogin } from './passwords.ts';
 import type { Launch, Protocol, Site } from './protocol.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { rowsIn, withId } from './rows.ts';
@@ -150,6 +151,7 @@ function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Op
 
 /** A client that reads linearizably, and always finds the leader itself. */
 export async function etcdClient(options: ClientOptions): Promise<EtcdClient> {
+  expectLocalLogin(options);
   const etcd3 = await library.load();
   const { nodes, entry = [] } = options;
   const servers = [...nodes, ...entry];

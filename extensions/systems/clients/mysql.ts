@@ -11,6 +11,7 @@ import { Connections, type Connector } from './connections.ts';
 import { galeraCatchUp } from './galeraCatchUp.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
+import { expectLocalLogin } from './passwords.ts';
 import type { Protocol } from './protocol.ts';
 import type { Guesses, ServiceView } from './recognition.ts';
 import { routesFor, selfDeclaredLeader } from './routing.ts';
@@ -154,6 +155,7 @@ export function mysqlRoles(run: RunSql, { nodes, leader }: Pick<SqlOptions, 'nod
 
 /** A client that logs in as `root` and creates the database `tabletproof`, unless the options name others. */
 export async function mysqlClient(options: SqlOptions): Promise<SqlClient> {
+  expectLocalLogin(options);
   const { createConnection, escapeId } = await import('mysql2/promise');
   const { user = 'root', password = '', database, timeoutMs } = options;
   const connector: Connector<Connection> = {

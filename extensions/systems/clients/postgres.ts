@@ -11,6 +11,7 @@ import { memberOf, refusingIf } from './answers.ts';
 import { Connections, type Connector } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
+import { expectLocalLogin } from './passwords.ts';
 import { postgresCatchUp } from './postgresCatchUp.ts';
 import { postgresSwitchover } from './postgresSwitchover.ts';
 import type { Protocol } from './protocol.ts';
@@ -87,6 +88,7 @@ function placeOf(options: SqlOptions, server: string): Endpoint {
 
 /** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
 export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
+  expectLocalLogin(options);
   const { default: pg } = await library.load();
   const { user = 'postgres', password = '', database = 'postgres', timeoutMs } = options;
   const connector: Connector<Connection> = {

@@ -17,6 +17,7 @@ import { type ClientOptions, Misfit, type Operations, type ReplicationClient, so
 import { Connections, type Connector } from './connections.ts';
 import { isolationFlaws, isolationKey, namedLevel } from './isolation.ts';
 import { adopted } from './lifetime.ts';
+import { expectLocalLogin } from './passwords.ts';
 import type { Protocol } from './protocol.ts';
 import type { ServiceView } from './recognition.ts';
 import { redisCatchUp } from './redisCatchUp.ts';
@@ -63,6 +64,8 @@ export function isRedisRefusal(error: unknown): boolean {
 
 /** How connections to the servers are made. */
 export async function connectorFor(options: RedisOptions): Promise<Connector<Redis>> {
+  expectLocalLogin(options);
+  expectLocalLogin({ ...options, password: options.sentinelPassword }, options.sentinels ?? []);
   const ioredis = await library.load();
   return {
     async connect(server, onLost) {
