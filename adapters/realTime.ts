@@ -16,15 +16,22 @@ export function liftFakesBy(given: Lift): void {
 
 export const liftFakes: Lift = () => lift?.();
 
+/** What `onRealClock` runs, such as the saving of a report, holds the thread. A call of the user's that waits meanwhile is not to blame. */
+export const ownWork = { isUnderWay: false, totalMs: 0 };
+
 /**
  * For what a real timer of the kit calls. It can come while the fakes are in force: when the user's code awaits real I/O, or has just
  * been ended in an endless loop.
  */
 export function onRealClock(work: () => void): void {
   const putBack = liftFakes();
+  const beganMs = realNow();
+  ownWork.isUnderWay = true;
   try {
     work();
   } finally {
+    ownWork.isUnderWay = false;
+    ownWork.totalMs += realNow() - beganMs;
     putBack?.();
   }
 }

@@ -1,7 +1,7 @@
 /** Calls the user's code, and gives up on a call that does not return: at its own limit, or at the time limit of the run. */
 import { performance } from 'node:perf_hooks';
 import { TargetError } from '../adapter.ts';
-import { liftFakes, realNow, realSetTimeout } from '../realTime.ts';
+import { liftFakes, ownWork, realNow, realSetTimeout } from '../realTime.ts';
 import { ownFramesOf, stacksOf, thrownBy, unanswered } from './blame.ts';
 import { OpenWaits } from './openWaits.ts';
 import { beat, isEndingCode, startWatchdog, TICK_MS } from './watchdog.ts';
@@ -22,6 +22,8 @@ const SLOWEST_FACTOR = 10;
 interface Moment {
   readonly wallMs: number;
   readonly ownMs: number;
+  /** How long the timers of the kit have held the thread. */
+  readonly kitMs: number;
 }
 
 /** More time for one call. */
@@ -151,12 +153,12 @@ export class Calls {
 
 function now(): Moment {
   const { user, system } = process.cpuUsage();
-  return { wallMs: realNow(), ownMs: performance.nodeTiming.idleTime + (user + system) / 1000 };
+  return { wallMs: realNow(), ownMs: performance.nodeTiming.idleTime + (user + system) / 1000, kitMs: ownWork.totalMs };
 }
 
-function spentSince({ wallMs, ownMs }: Moment): number {
+function spentSince({ wallMs, ownMs, kitMs }: Moment): number {
   const moment = now();
-  return Math.min(moment.wallMs - wallMs, moment.ownMs - ownMs);
+  return Math.min(moment.wallMs - wallMs, moment.ownMs - ownMs) - (moment.kitMs - kitMs);
 }
 
 function overdue(call: Pending, stack?: string): TargetError | undefined {
@@ -182,6 +184,7 @@ function tick(): void {
 }
 
 function interrupt(stack: string | undefined): TargetError | undefined {
+  if (ownWork.isUnderWay) return undefined;
   for (const call of pending) call.ending = overdue(call, stack);
   return [...pending].find(({ ending }) => ending !== undefined)?.ending;
 }
