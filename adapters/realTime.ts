@@ -16,6 +16,9 @@ export function liftFakesBy(given: Lift): void {
 
 export const liftFakes: Lift = () => lift?.();
 
+/** Counts the timers that simulated clocks have fired. While they fire, no code is stuck, however long a wait takes in real time. */
+export const progress = { timers: 0 };
+
 /** What `onRealClock` runs, such as the saving of a report, holds the thread. A call of the user's that waits meanwhile is not to blame. */
 export const ownWork = { isUnderWay: false, totalMs: 0 };
 

@@ -1,7 +1,7 @@
 /** Calls the user's code, and gives up on a call that does not return: at its own limit, or at the time limit of the run. */
 import { performance } from 'node:perf_hooks';
 import { TargetError } from '../adapter.ts';
-import { liftFakes, ownWork, realNow, realSetTimeout } from '../realTime.ts';
+import { liftFakes, ownWork, progress, realNow, realSetTimeout } from '../realTime.ts';
 import { ownFramesOf, stacksOf, thrownBy, unanswered } from './blame.ts';
 import { OpenWaits } from './openWaits.ts';
 import { beat, isEndingCode, startWatchdog, TICK_MS } from './watchdog.ts';
@@ -43,6 +43,8 @@ interface Pending extends Allowance {
   readonly waits?: OpenWaits | undefined;
   /** When a tick first saw it. Most calls return before that, and cost no look at the clock. */
   since?: Moment;
+  /** When a tick first saw that simulated clocks had fired so many timers. */
+  quiet?: { readonly timers: number; readonly since: Moment };
   /** Why the watchdog is ending it. */
   ending?: TargetError | undefined;
 }
@@ -126,14 +128,16 @@ export class Calls {
 
   /** Gives up on all its calls that are under way. */
   abandon(error: TargetError): void {
-    for (const each of pending) if (each.calls === this) giveUp(each, error);
+    for (const each of pending) if (each.calls === this) cutShort(each, error);
   }
 
   /** Why a call is not waited for any longer; undefined while it is. */
-  overdue({ name, waits, waitMs = 0, extraMs = 0 }: Pending, since: Moment, stack?: string): TargetError | undefined {
+  overdue(call: Pending, since: Moment, stack?: string): TargetError | undefined {
+    const { name, waits, waitMs = 0, extraMs = 0 } = call;
+    const quietMs = spentSince(call.quiet?.since ?? since) - waitMs;
     const tookMs = spentSince(since) - waitMs;
     const shortMs = Math.min(this.#limitMs, Math.max(SHORT_SHARE * this.#limitMs, SLOWEST_FACTOR * this.#slowestMs));
-    if (tookMs - extraMs >= (this.#hung.has(name) ? shortMs : this.#limitMs)) {
+    if (quietMs - extraMs >= (this.#hung.has(name) ? shortMs : this.#limitMs)) {
       this.#hung.add(name);
       const running = stacksOf('where it was running', ownFramesOf(stack));
       const stacks = running.length > 0 ? running : stacksOf('where it waits', waits?.frames() ?? []);
@@ -163,6 +167,7 @@ function spentSince({ wallMs, ownMs, kitMs }: Moment): number {
 
 function overdue(call: Pending, stack?: string): TargetError | undefined {
   call.since ??= now();
+  if (call.quiet?.timers !== progress.timers) call.quiet = { timers: progress.timers, since: now() };
   return call.calls.overdue(call, call.since, stack);
 }
 
@@ -179,7 +184,7 @@ function tick(): void {
   if (isEndingCode()) return;
   for (const call of pending) {
     const error = overdue(call);
-    if (error !== undefined) giveUp(call, error);
+    if (error !== undefined) cutShort(call, error);
   }
 }
 
@@ -190,9 +195,15 @@ function interrupt(stack: string | undefined): TargetError | undefined {
 }
 
 function rejectEnded(): void {
-  // The code that was ended has never given the real clock back.
+  // The code that was ended may have been that of no call.
   liftFakes();
-  for (const call of pending) if (call.ending !== undefined) giveUp(call, call.ending);
+  for (const call of pending) if (call.ending !== undefined) cutShort(call, call.ending);
+}
+
+/** Code that was ended, or still waits for real work, has not given the real clock back. Taking that away also stops a simulated one. */
+function cutShort(call: Pending, error: TargetError): void {
+  liftFakes();
+  giveUp(call, error);
 }
 
 function giveUp(call: Pending, error: TargetError): void {

@@ -6,7 +6,7 @@ import { type Happening, NoAnswer, type TargetError } from '../../adapter.ts';
 import { stacksOf, thrownBy } from '../blame.ts';
 import { OpenWaits } from '../openWaits.ts';
 import type { SimulatedClock, Timer } from './clock.ts';
-import { type Patience, shortPatience } from './patience.ts';
+import type { Patience } from './patience.ts';
 import { placeOf } from './places.ts';
 
 /** What the commands are sent to. */
@@ -55,9 +55,7 @@ export async function play(stage: Stage, commands: readonly TimedCommand[]): Pro
     patience.noteAnswer({ ms: clock.nowMs - startMs, timers });
     return calls.result();
   } catch (error) {
-    // With that many timers, the limit on the real time of a call may have come first.
-    const hasHung = error instanceof NoAnswer || (clock.isEnded && timers > shortPatience.timers);
-    if (hasHung) for (const command of calls.waiting()) patience.noteHang(command);
+    if (error instanceof NoAnswer) for (const command of calls.waiting()) patience.noteHang(command);
     throw error instanceof NoAnswer ? calls.withPlaces(error) : error;
   } finally {
     calls.end();

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
@@ -118,4 +119,18 @@ test('Temporal tells the simulated time', async () => {
     return Temporal.Now.instant().toString();
   });
   expect(told).toBe('2024-01-01T00:00:05Z');
+});
+
+test('a timer runs in the context in which it was set', async () => {
+  const request = new AsyncLocalStorage<string>();
+  const seen = await simulated(async () => {
+    const names: unknown[] = [];
+    const note = () => names.push(request.getStore());
+    request.run('interval', () => setInterval(note, 4));
+    request.run('timeout', () => setTimeout(note, 5));
+    request.run('immediate', () => setImmediate(note));
+    await after(9);
+    return names;
+  });
+  expect(seen).toEqual(['immediate', 'interval', 'timeout', 'interval']);
 });

@@ -1,9 +1,10 @@
 /** The clock of one scenario. It fires the system's timers one at a time, and lets all promises settle after each. */
+import { AsyncResource } from 'node:async_hooks';
 import type { Clock } from '@sinonjs/fake-timers';
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { NoAnswer, TargetError } from '../../adapter.ts';
-import { liftFakesBy, realNow, realSetImmediate, realSetTimeout } from '../../realTime.ts';
+import { liftFakesBy, progress, realNow, realSetImmediate, realSetTimeout } from '../../realTime.ts';
 import { elapsedMs, newFakeClock, type Replacement, replace } from './globals.ts';
 import { fullPatience, type Span } from './patience.ts';
 import { RealWork } from './realWork.ts';
@@ -22,7 +23,7 @@ interface Due {
   readonly timer: Timer;
   readonly id: number;
   readonly isImmediate: boolean;
-  readonly call: () => void;
+  readonly call: () => Promise<void>;
 }
 
 /** After so many timers the event loop gets a turn, so that a time limit can end the run. */
@@ -94,10 +95,6 @@ export class SimulatedClock {
 
   get nowMs(): number {
     return elapsedMs(this.#clock);
-  }
-
-  get isEnded(): boolean {
-    return this.#isEnded;
   }
 
   /** From now on this seed draws `Math.random`, and the order of timers that are due together. */
@@ -200,16 +197,18 @@ export class SimulatedClock {
   async #fire(untilMs: number, prepare?: Prepare): Promise<Timer | undefined> {
     this.#expectRunning();
     this.#fired += 1;
+    progress.timers += 1;
     const due = this.#nextDue(untilMs);
     if (due === undefined) return undefined;
     if (prepare !== undefined) await prepare(due.timer);
-    due.call();
+    await due.call();
     await this.settle();
     return due.timer;
   }
 
   #expectRunning(): void {
-    if (this.#isEnded) throw new TargetError('unable', 'the scenario is over');
+    // The fakes are taken away from a call that the kit has given up on.
+    if (inForce !== this) throw new TargetError('unable', 'the scenario is over');
   }
 
   /**
@@ -221,7 +220,7 @@ export class SimulatedClock {
     const endMs = realNow() + forMs;
     do {
       await this.#pause(forMs === 0 ? eventLoopTurn : realPause);
-      if (!isWaiting() || this.#realWork.isUnderWay) throw realWorkError();
+      if (!isWaiting() || this.#realWork.hasHandles) throw realWorkError();
     } while (realNow() < endMs && !this.#isEnded);
   }
 
@@ -258,6 +257,7 @@ export class SimulatedClock {
     this.#leave();
     await wait();
     if (!this.#isEnded) await this.#enter();
+    if (this.#isEnded) this.#leave();
   }
 
   /** What follows on a request must run on this clock, so it cannot be left to the event loop. */
@@ -268,7 +268,7 @@ export class SimulatedClock {
   async #standStill(isBusy: () => boolean): Promise<void> {
     const endMs = realNow() + REAL_PATIENCE_MS;
     isAwaitingRealWork = true;
-    while (isBusy() && !this.#isEnded && realNow() < endMs) await eventLoopTurn();
+    while (isBusy() && inForce === this && realNow() < endMs) await eventLoopTurn();
     isAwaitingRealWork = false;
     this.#expectRunning();
     if (isBusy()) throw realWorkError();
@@ -303,7 +303,7 @@ export class SimulatedClock {
       if (typeof callback !== 'function') return Reflect.apply(set, undefined, [callback]);
       const delayMs = isImmediate ? 0 : delayAsInNode(rest.shift());
       const timer = { delayMs, origin: this.keepsPlaces ? new Error() : undefined };
-      const call = (): void => Reflect.apply(callback, handle, rest);
+      const call = inThisContext(() => Reflect.apply(callback, handle, rest));
       const handOver = () => this.#due.push({ timer, id: Number(handle), isImmediate, call });
       const args: unknown[] = isImmediate ? [handOver] : [handOver, delayMs];
       const handle: NodeJS.Timeout = Reflect.apply(set, undefined, args);
@@ -336,6 +336,17 @@ function realWorkError(): TargetError {
     'unable',
     'with fakeTimers, the system waits for real I/O, a thread or a real timer. Replace that by a stand-in that waits with setTimeout',
   );
+}
+
+/**
+ * A timer keeps what each `AsyncLocalStorage` held when it was set. The callback runs after a promise, since the watchdog cannot end an
+ * endless loop within the scope of a resource.
+ */
+function inThisContext(callback: () => void): () => Promise<void> {
+  const context = new AsyncResource('SimulatedTimer', { requireManualDestroy: true });
+  const run = (): void => void callback();
+  const begin = (): Promise<void> => Promise.resolve().then(run);
+  return () => context.runInAsyncScope(begin);
 }
 
 function delayAsInNode(given: unknown): number {

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
 import { generateKeyPairSync, pbkdf2, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -17,6 +18,7 @@ type Work = readonly [name: string, work: () => Promise<unknown>];
 declare const WebAssembly: { instantiate(bytes: Uint8Array): Promise<unknown> };
 
 const file = new URL(import.meta.url);
+const detached = AsyncLocalStorage.snapshot();
 const bytes = new Uint8Array(9);
 const emptyWasm = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0);
 const { transform } = await import('rolldown/utils');
@@ -25,6 +27,7 @@ const requests: readonly Work[] = [
   ['reads a real file', () => readFile(file)],
   ['asks for the size of one', () => stat(file)],
   ['opens and closes one', async () => (await open(file)).close()],
+  ['does so outside its own context', () => detached(async () => (await open(file)).close())],
   ['computes a digest', () => crypto.subtle.digest('SHA-256', bytes)],
   ['generates a key', () => crypto.subtle.generateKey({ name: 'AES-GCM', length: 128 }, true, ['encrypt'])],
   ['derives one', () => promisify(pbkdf2)('a', 'b', 1000, 8, 'sha256')],

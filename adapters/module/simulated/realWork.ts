@@ -5,7 +5,10 @@
 import { AsyncLocalStorage, AsyncResource, asyncWrapProviders, createHook } from 'node:async_hooks';
 import type { Replacement } from './globals.ts';
 
-/** The event loop turns while real work is awaited, so the test runner and other scenarios make resources too. */
+/**
+ * The event loop turns while real work is awaited, so the test runner and other scenarios make resources too. Waiting for their requests
+ * does no harm, but a handle counts only if the user's code has made it.
+ */
 const owner = new AsyncLocalStorage<RealWork>();
 
 // Node.js opens these two on first use, which would look as if the call that prints first had begun to wait for a pipe.
@@ -31,7 +34,7 @@ export class RealWork {
   readonly #threads = new Map<number, Handle>();
   readonly #hook = createHook({
     init: (id, type, _trigger, resource) => {
-      if (type !== 'TickObject' && owner.getStore() === this) this.#note(id, type, resource);
+      if (type !== 'TickObject') this.#note(id, type, resource);
     },
     before: (id) => {
       this.#requests.delete(id);
@@ -67,8 +70,12 @@ export class RealWork {
     return this.#requests.size > 0 || isAnyAlive(this.#immediates);
   }
 
+  get hasHandles(): boolean {
+    return isAnyAlive(this.#handles) || this.#threads.values().some((thread) => thread.hasRef());
+  }
+
   get isUnderWay(): boolean {
-    return this.hasRequests || isAnyAlive(this.#handles) || this.#threads.values().some((thread) => thread.hasRef());
+    return this.hasRequests || this.hasHandles;
   }
 
   #note(id: number, type: string, resource: object): void {
@@ -80,6 +87,7 @@ export class RealWork {
   }
 
   #noteHandle(id: number, type: string, handle: Handle): void {
+    if (owner.getStore() !== this) return;
     if (type === 'WORKER') this.#threads.set(id, handle);
     else if (type === 'Immediate') this.#immediates.add(handle);
     else this.#handles.add(handle);
