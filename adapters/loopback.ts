@@ -1,5 +1,5 @@
 import type { Server } from 'node:http';
-import type { Server as TcpServer } from 'node:net';
+import { isIPv4, type Server as TcpServer } from 'node:net';
 
 /**
  * Binds a server to the loopback, or to another address.
@@ -32,5 +32,5 @@ function ignoreFailedAccept(): void {}
 
 /** Whether a host is this machine itself, so that nobody can be on the way to it. */
 export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || /^127(\.\d+){3}$/.test(host);
+  return host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 }

@@ -23,6 +23,7 @@ test.each([
   ['198.51.100.2', false],
   ['172.19.0.2', false],
   ['db.invalid', false],
+  ['127.999.0.1', false],
 ])('%s is on this machine: %s', (host, expected) => {
   expect(isOnThisMachine(host, interfaces)).toBe(expected);
 });
