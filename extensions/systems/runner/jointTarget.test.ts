@@ -90,14 +90,11 @@ test('a part of a title selects from the store alone if this backup lacks the sc
   expect((await checkHistory(histories)).interrupted?.message ?? '').not.toContain('those of the backup');
 });
 
-test.for([
-  ['SN-2', 'nosuch', 'select only the backup, which has no scenario "nosuch"'],
-  ['DU-1', 'crash-all', 'select only the store, which has no scenario "backup-nights"'],
-])(
-  'beside --property %s, a scenario of neither part or of the other is refused',
-  async ([property = '', text = '', refusal]) => {
-    await expect(searched(false, { scenarios: ['backup-nights', text], properties: [property] })).rejects.toThrow(
-      refusal,
-    );
-  },
-);
+test.each([
+  ['SN-2', ['backup-nights', 'nosuch'], 'only the backup, which has no scenario "nosuch"'],
+  ['SN-2', ['crash-all'], 'only the backup, which has no scenario "crash-all"'],
+  ['DU-1', ['backup-nights', 'crash-all'], 'only the store, which has no scenario "backup-nights"'],
+  ['DU-1', ['backup-nights'], 'only the store, which has no scenario "backup-nights"'],
+])('beside --property %s, the scenarios %j are refused', async (property, scenarios, refusal) => {
+  await expect(searched(false, { scenarios, properties: [property] })).rejects.toThrow(refusal);
+});

@@ -28,7 +28,10 @@ function selectionFor(isBackups: boolean, { suites, properties, scenarios }: Sel
 }
 
 /** A part that `--property` or `--suite` leaves out is not opened, and so cannot object to the texts of `--scenario` that are its own. */
-function expectWithin(isBackups: boolean, { scenarios = [] }: Selection): void {
+function expectWithinOnePart({ scenarios = [], ...promises }: Selection): void {
+  const isBackups = selectionFor(true, promises) !== undefined;
+  const isStore = selectionFor(false, promises) !== undefined;
+  if (isBackups === isStore) return;
   const isOfBackups = (text: string): boolean =>
     isBackups ? namedBy(text, serviceScenarios).length > 0 : serviceScenarios.some(({ id }) => id === text);
   const stray = scenarios.find((text) => isOfBackups(text) !== isBackups);
@@ -71,8 +74,7 @@ export async function openTarget(
     !cases?.length || cases.some((each) => (Object(each).system === serviceBackups.name) === isBackups);
   const ofStore = isReplayed(false) ? selectionFor(false, options) : undefined;
   const ofBackups = isReplayed(true) ? selectionFor(true, options) : undefined;
-  const isOnePart = (ofStore === undefined) !== (ofBackups === undefined);
-  if (openBackups !== undefined && isOnePart && !cases?.length) expectWithin(ofStore === undefined, options);
+  if (openBackups !== undefined && !cases?.length) expectWithinOnePart(options);
   if (openBackups === undefined || ofBackups === undefined) return SystemTarget.open(open, options);
   const forBackups = { ...options, ...ofBackups, nemesis: undefined, firstSystems: 1 };
   if (ofStore === undefined) return SystemTarget.open(openBackups, forBackups);
