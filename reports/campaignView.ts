@@ -80,7 +80,7 @@ function propertySuites({ result, stories }: Findings): SuiteView[] {
   const run = { target: plain(result.target), profile: result.profile, seed: String(result.seed) };
   return [...grouped(result.properties, ({ suite }) => suite)].map(([name, members]) => ({
     name,
-    properties: { ...run, ...Object.fromEntries(subjects) },
+    properties: { ...run, ...(result.checkedBy && { checkedBy: result.checkedBy }), ...Object.fromEntries(subjects) },
     checks: members.map((each) => ({ name: plain(`${each.id}: ${each.title}`), ...outcome(each, stories) })),
   }));
 }

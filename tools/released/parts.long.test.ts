@@ -22,7 +22,7 @@ function written(name: string, text: string): string {
 /** In the version of the samples, conventions always bound. */
 function merge(...shards: readonly string[]) {
   const paths = shards.map((text, nth) => written(`shard-${nth}.json`, text));
-  return tabletproof(['merge', ...paths, '--conventions', '--out', join(folder, 'merged')]);
+  return tabletproof(['merge', ...paths, '--conventions', '--reporter', 'junit', '--out', join(folder, 'merged')]);
 }
 
 test.each([
@@ -39,6 +39,7 @@ test.each([
   });
   expect(reportIn('merged').checkedBy).toBe('0.1.0');
   expect(readFileSync(join(folder, 'merged', 'report.md'), 'utf8')).toContain('tabletproof 0.1.0 checked');
+  expect(readFileSync(join(folder, 'merged', 'junit.xml'), 'utf8')).toContain('name="checkedBy" value="0.1.0"');
   const verdicts = (all: Report['properties']) => Object.fromEntries(all.map(({ id, verdict }) => [id, verdict]));
   expect(verdicts(properties)).toMatchObject(verdicts(then.properties));
 });
