@@ -80,12 +80,16 @@ async function shrinkScenario(
   let { failure } = found;
   const isWorthNoSearch = (length: number): boolean =>
     length <= haste.commands || options.hasShorter?.(length) === true;
-  const isGoodEnough = (length: number): boolean =>
-    length <= (options.shortEnough ?? 0) ||
-    (options.isHasty === true && inVain >= haste.executionsInVain && isWorthNoSearch(length));
+  const isGoodEnough = ({ commands }: Scenario): boolean => {
+    const { length } = commands;
+    if (length <= (options.shortEnough ?? 0)) return true;
+    // The user's own commands are made simpler last, so haste would leave them as they were drawn.
+    if (commands.some((command) => command.do === 'advance' && command.own !== undefined)) return false;
+    return options.isHasty === true && inVain >= haste.executionsInVain && isWorthNoSearch(length);
+  };
   const shrunk = await shrink(withoutContext(start), {
     ...{ arbitrary, executions: options.executions, atOnce: most },
-    isDone: ({ commands }) => isGoodEnough(commands.length) || isOver(endMs),
+    isDone: (scenario) => isGoodEnough(scenario) || isOver(endMs),
     attempt: async (candidates) => {
       const tried = candidates.filter(({ value }) => isPromising(value));
       const failures = await Promise.all(tried.map(({ value }) => sameFailureIn(value, found, options)));
