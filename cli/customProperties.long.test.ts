@@ -8,7 +8,7 @@ import { certify, tabletproof, unwrapped } from './testing/judging.ts';
 const EXAMPLE = 'examples/typescript/properties.ts';
 const MUTANT = 'memory:decommissioned-destination';
 const defined = ['--custom-properties', EXAMPLE];
-const small = ['--property', 'x-1', '--runs', '20'];
+const small = ['--property', 'x-1', '--runs', '40'];
 const certifyInto = (out: string, ...more: readonly string[]) =>
   tabletproof(['certify', '--target', MUTANT, ...small, '--out', out, ...more]);
 const fixtureIn = (out: string): string => join(out, 'counterexamples/X-1/fixture.json');

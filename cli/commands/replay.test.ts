@@ -67,7 +67,8 @@ describe('replay', () => {
   test('shows with --trace what trace.md tells of a counterexample', { tags: 'long' }, async () => {
     const target = ['--target', 'memory:lagging-replica-read'];
     const out = join(folder, 'traced');
-    const drawn = ['--suite', 'replication', '--runs', '20', '--shrink', '60'];
+    // A trace picks its rows for the property that fails, so the replay must fail the same one first.
+    const drawn = ['--property', 'DU-1', '--runs', '20', '--shrink', '60', '--bail'];
     await tabletproof(['certify', ...target, ...drawn, '--out', out]);
     const [name = ''] = readdirSync(join(out, 'counterexamples'));
     const place = join(out, 'counterexamples', name);

@@ -27,7 +27,7 @@ const { verdict, counterexamples } = await runCampaign({
   suites: ['replication'],
   properties: customProperties(replicated),
   seed: 1,
-  runs: 20,
+  runs: 40,
   length: 30,
   timeLimitMs: undefined,
   shrinkExecutions: 500,

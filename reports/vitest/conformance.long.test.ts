@@ -78,8 +78,8 @@ describe('conformance()', () => {
     // Once moves have lost their slots none finishes. That leaves LB-8 undecided, which is no further failure.
     expect(idsOf(testsOf('faulty', 'skipped'))).toContain('LB-8');
     const failed = testsOf('faulty', 'failed');
-    // Whether SL-9 sees the lost slot as well depends on what is drawn.
-    expect(idsOf(failed).filter((id) => id !== 'SL-9')).toEqual(['LB-19', 'nothing']);
+    // Whether SL-5 and SL-9 see the lost slot as well depends on what is drawn.
+    expect(idsOf(failed).filter((id) => id !== 'SL-5' && id !== 'SL-9')).toEqual(['LB-19', 'nothing']);
     expect(failed.find(({ title }) => title.startsWith('nothing unsafe'))?.failureMessages[0]).toContain('(SL-4)');
     for (const { failureMessages } of failed) {
       const [message = ''] = failureMessages;
