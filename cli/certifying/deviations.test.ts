@@ -37,6 +37,11 @@ describe('the main branch judged by the documents', () => {
     expect((await tabletproof(['validate', join(report, 'report.json')])).code).toBe(0);
   });
 
+  test('is given the time in which it gives a dead backend up', { tags: 'long' }, async () => {
+    const replacing = ['--target', 'memory:starrocks-main', '--property', 'SC-11', '--runs', '1'];
+    expect(await certify([...replacing, '--deviations', 'starrocks-main'])).toMatchObject({ code: 0 });
+  });
+
   test('violates them without', { tags: 'long' }, async () => {
     const { code, out } = await certify([...main, '--runs', '3']);
     expect(out).toMatch(/\nviolates: \d+ pass, .*\d+ fail\b/);

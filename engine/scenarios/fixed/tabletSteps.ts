@@ -2,7 +2,7 @@
 
 import type { TabletView } from '../../../adapters/adapter.ts';
 import { crash, createTable, load } from '../../../model/commands/script.ts';
-import type { Profile } from '../../../model/profile.ts';
+import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, CreateTable, Outcome } from '../../../model/scenario.ts';
 import { Cluster, Limits, settleMs, Tablets, Tasks } from '../../../properties/questions/index.ts';
 import type { Attempt } from './attempt.ts';
@@ -138,8 +138,11 @@ export function* awaitRepairs(attempt: Attempt, what: string, isSo: () => boolea
   yield* waitFor(isSo, repairLimitMs(attempt));
   if (isSo()) return;
   if (repaired() > earlier) return yield* awaitRepairs(attempt, what, isSo);
-  // SC-24 demands a repair only once no backend is down.
   const dead = attempt.seen.backends.filter(({ alive }) => !alive).map(({ name }) => name);
+  // StarRocks gives a dead backend up much later than its documentation says, and virtual time costs little.
+  const toleranceMs = profiles['starrocks-main'].backendDownToleranceMs;
+  if (dead.length > 0 && !attempt.isRealTime && (yield* waitFor(isSo, toleranceMs))) return;
+  // SC-24 demands a repair only once no backend is down.
   if (dead.length > 0 && attempt.can('restartBackend')) {
     yield* start(attempt, ...dead);
     yield* waitFor(() => isHealthy(attempt), repairLimitMs(attempt));
