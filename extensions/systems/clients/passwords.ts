@@ -6,6 +6,7 @@
 import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { isLoopback } from '../../../adapters/loopback.ts';
+import { endpointIn } from './addresses.ts';
 import { type ClientOptions, Misfit } from './client.ts';
 
 type Interfaces = NodeJS.Dict<readonly { readonly address: string; readonly cidr: string | null }[]>;
@@ -35,7 +36,7 @@ export function expectLocalLogin(
 ): void {
   if (!password) return;
   for (const server of servers) {
-    const [, host] = /^([\w.-]+):\d+$/.exec(String(addresses[server])) ?? [];
+    const host = endpointIn(addresses[server])?.host;
     if (host !== undefined && !isOnThisMachine(host))
       throw new Misfit(
         `the password would travel to ${server} (${host}) without TLS. Forward its port to 127.0.0.1, as with ssh -L, and give that port in addresses`,
