@@ -36,6 +36,7 @@ export type {
 export { commandKinds, TargetError } from './adapters/adapter.ts';
 export type { LawAnswer } from './adapters/contract/laws.ts';
 export { type Behaviour, memoryAdapter } from './adapters/memory.ts';
+export type { PlainGroup, PlainGroupSystem } from './adapters/module/plainGroup.ts';
 export type { PlainObservation, PlainReplica, PlainTask } from './adapters/module/plainRows.ts';
 export { type PlainCluster, type PlainSystem, plainAdapter } from './adapters/module/plainSystem.ts';
 export { type Mutant, mutantNamed, mutants } from './adapters/mutants/catalog.ts';
@@ -92,6 +93,7 @@ export type { Fixture, LawCase, Replayable } from './fixtures/documents.ts';
 export { DataError, MissingInputError } from './fixtures/errors.ts';
 export { readFixture, readReplayable } from './fixtures/read.ts';
 export type { ReplayFailure, ReplayResult } from './fixtures/replay.ts';
+export type { Departures as DeclaredDesign } from './model/design.ts';
 export { type Profile, type ProfileName, profileNamed, profileNames } from './model/profile.ts';
 export type { Choose } from './model/replication/draft.ts';
 export { type Rules, referenceRules } from './model/replication/rules.ts';

@@ -167,6 +167,8 @@ interface Described {
   readonly diskFaults?: readonly DiskFault[];
   /** It obeys `isSkewed` of `createTable`, so that some of its scenarios get tablets of unequal sizes. */
   readonly takesSkew?: boolean;
+  /** It is one replica group without tables, which can show no tasks, and so has only the subject `quorum`. */
+  readonly isBareGroup?: boolean;
   /** The kit runs its timers, so it follows the `timing` of commands: they can overlap. Only the user's own systems say either. */
   readonly followsTiming?: boolean;
   /** Present where it is a real system on a virtual clock. */
@@ -177,7 +179,7 @@ interface Described {
 
 export interface SyncAdapter extends Described {
   readonly mode: 'sync';
-  open(topology: Topology, commands?: readonly Command[], batch?: Batch): SyncSession;
+  open(topology: Topology, commands?: readonly Command[], batch?: Batch, seed?: number): SyncSession;
   law(call: LawCall): unknown;
   /** Runs one scenario, and rejects with a `Breakdown` if the user's code loops for ever in it or leaves a rejection unhandled. */
   guard?(run: () => void): Promise<void>;
@@ -191,8 +193,11 @@ export interface AsyncAdapter extends Described {
   readonly unsharedKinds?: readonly Command['do'][];
   /** Each starts one more system like this one, or gives the one that it has started. They end with this one. */
   readonly spares?: readonly (() => Promise<AsyncAdapter>)[];
-  /** @param commands those that will be applied, where they are known: a target may spare what they do not need */
-  open(topology: Topology, commands?: readonly Command[], batch?: Batch): Promise<AsyncSession>;
+  /**
+   * @param commands those that will be applied, where they are known: a target may spare what they do not need
+   * @param seed that of the scenario, for a target whose random numbers the kit draws
+   */
+  open(topology: Topology, commands?: readonly Command[], batch?: Batch, seed?: number): Promise<AsyncSession>;
   law(call: LawCall): Promise<unknown>;
   close(): Promise<void>;
 }

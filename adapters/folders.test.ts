@@ -38,6 +38,8 @@ test("no source that users run makes folders with Node's recursive functions", (
   const sources = ['adapters', 'bench', 'cli', 'engine', 'extensions', 'fixtures', 'reports'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
+      // The simulated disk implements these functions, on folders in memory.
+      .filter((path) => !path.includes('simulatedDisk'))
       .map((path) => join(folder, path)),
   );
   // `cp` makes the parents of its destination in the same way.

@@ -1,3 +1,4 @@
+import { type Designed, withDesign } from '../model/design.ts';
 import type { Profile } from '../model/profile.ts';
 import type { Run } from '../model/recall.ts';
 import { tabletRuns, tabletRunsBy } from '../model/replication/recall.ts';
@@ -28,7 +29,7 @@ import { firstObservation, nextObservation, noTouch } from './views.ts';
 const everything: ReadonlySet<Capability> = new Set(allCapabilities);
 
 /** The decisions by which a system works; where nothing is said they are the reference's. A mutant is one. */
-export interface Behaviour {
+export interface Behaviour extends Designed {
   readonly rules?: Rules;
   readonly snapshotRules?: SnapshotRules;
   readonly restoreFileRules?: RestoreFileRules;
@@ -43,8 +44,9 @@ export interface Behaviour {
  * `target` is its name in reports.
  */
 export function memoryAdapter(
-  profile: Profile,
+  given: Profile,
   {
+    design,
     rules = referenceRules,
     snapshotRules = referenceSnapshotRules,
     restoreFileRules = referenceRestoreFileRules,
@@ -53,6 +55,7 @@ export function memoryAdapter(
   }: Behaviour = {},
   target = 'memory',
 ): SyncAdapter {
+  const profile = withDesign(given, design);
   const tablets = rules === referenceRules ? tabletRuns : tabletRunsBy(withEffects(rules), isForgetful);
   const sharedData =
     snapshotRules === referenceSnapshotRules
@@ -65,6 +68,7 @@ export function memoryAdapter(
     profile: profile.name,
     capabilities: everything,
     takesSkew: true,
+    ...(profile.design && { inForce: profile }),
     ...(isDense === true && { isDense }),
     isSound:
       rules === referenceRules &&

@@ -1,33 +1,27 @@
-/** The real timers and clock, for code of the kit that may run while `fakeTimers` has replaced the global ones. */
+/** The real timers and clock, for code of the kit that must not depend on what stands in their place. */
+import { performance } from 'node:perf_hooks';
 
-export const realSetTimeout = setTimeout;
-export const realSetImmediate = setImmediate;
-export const realNow = performance.now.bind(performance);
-
-/** Takes away the fakes that are in force, if any are, and gives the function that puts them back. */
-type Lift = () => (() => void) | undefined;
-
-let lift: Lift | undefined;
-
-/** The simulated clock, which is loaded only on demand, says how its fakes are taken away. */
-export function liftFakesBy(given: Lift): void {
-  lift = given;
+/** The fake timers of vitest, jest and sinon keep the function that they have replaced. */
+function unfaked<Name extends 'setTimeout' | 'setImmediate'>(name: Name): (typeof globalThis)[Name] {
+  return Reflect.get(Object(Reflect.get(globalThis[name], 'clock')), `_${name}`) ?? globalThis[name];
 }
 
-export const liftFakes: Lift = () => lift?.();
+export function areTimersFaked(): boolean {
+  return [setTimeout, setInterval, setImmediate, Date].some((each) => 'clock' in each);
+}
 
-/** Counts the timers that simulated clocks have fired. While they fire, no code is stuck, however long a wait takes in real time. */
+export const realSetTimeout = unfaked('setTimeout');
+export const realSetImmediate = unfaked('setImmediate');
+export const realNow = performance.now.bind(performance);
+
+/** Counts the events that simulated worlds have fired. While they fire, no code is stuck, however long a wait takes in real time. */
 export const progress = { timers: 0 };
 
-/** What `onRealClock` runs, such as the saving of a report, holds the thread. A call of the user's that waits meanwhile is not to blame. */
+/** What `asOwnWork` runs, such as the saving of a report, holds the thread. A call of the user's that waits meanwhile is not to blame. */
 export const ownWork = { isUnderWay: false, totalMs: 0 };
 
-/**
- * For what a real timer of the kit calls. It can come while the fakes are in force: when the user's code awaits real I/O, or has just
- * been ended in an endless loop.
- */
-export function onRealClock(work: () => void): void {
-  const putBack = liftFakes();
+/** For what a timer of the kit calls. It can come while a call of the user's code waits. */
+export function asOwnWork(work: () => void): void {
   const beganMs = realNow();
   ownWork.isUnderWay = true;
   try {
@@ -35,6 +29,5 @@ export function onRealClock(work: () => void): void {
   } finally {
     ownWork.isUnderWay = false;
     ownWork.totalMs += realNow() - beganMs;
-    putBack?.();
   }
 }

@@ -11,6 +11,7 @@ import { stateCost } from './crashStates.ts';
 import { documentOf } from './document.ts';
 import { type GateCost, gateCost, gateTable } from './gate.ts';
 import { type Attempt, attempts, scoreTable, type Way, ways } from './history.ts';
+import { simulationCost, simulationTable } from './simulation.ts';
 import { historyCost } from './systemHistory.ts';
 import { writeRates } from './systemWrites.ts';
 import { tablesOf } from './tables.ts';
@@ -30,6 +31,7 @@ interface Options {
   readonly gateBase?: string;
   readonly backend?: string;
   readonly system?: string;
+  readonly simulation?: string;
   readonly crashStates?: string;
   readonly events?: number;
   readonly gateSeconds: number;
@@ -51,6 +53,7 @@ export async function runBench(args: readonly string[], io: Io): Promise<number>
     const options = command.opts<Options>();
     if (options.backend !== undefined) return measureBackends(options.backend, options, io);
     if (options.system !== undefined) return await measureWrites(options.system, options, io);
+    if (options.simulation !== undefined) return measureSimulation(options.simulation, options, io);
     if (options.crashStates !== undefined) return await measureStates(options.crashStates, options, io);
     if (options.events !== undefined) return measureEvents(options.events, options, io);
     if (options.history !== undefined) return scoreHistory(options.history, options, io);
@@ -81,6 +84,7 @@ function commandFor(io: Io): Command {
     .option('--gate-suite <suites>', 'the suites of that gate, such as snapshot,restore')
     .option('--gate-base <folder>', 'that gate is a comparison with this frontend')
     .option('--system <file>', "only compares the kit's write rate with a bare loop over this driver")
+    .option('--simulation <file>', 'only compares --runs simulated scenarios of this driver with real processes')
     .option('--crash-states <file>', "only compares the check of a crash state with this driver's start and read")
     .option(
       '--events <n>',
@@ -90,7 +94,7 @@ function commandFor(io: Io): Command {
     .option('--backend <folder>', 'only counts the operations that are checked on these backends in --gate-seconds')
     .option(
       '--gate-seconds <n>',
-      'how long that gate runs, each run of --history, and the search of --crash-states',
+      'how long that gate runs, each run of --history, the search of --crash-states, and the real run of --simulation',
       integerValue('--gate-seconds', 1, 86_400),
       300,
     )
@@ -149,6 +153,12 @@ async function measureWrites(driver: string, { format, repeats }: Options, io: I
     ({ bare, kit }) => `bare loop ${bare} writes/s, kit ${kit}: ${Math.round((100 * kit) / bare)} %`,
   );
   print(io, format, rounds, () => lines.join('\n'));
+  return exits.conforms;
+}
+
+function measureSimulation(driver: string, { format, gateSeconds, runs = 10_000, seed }: Options, io: Io): number {
+  const cost = simulationCost(driver, { runs, realSeconds: gateSeconds, seed });
+  print(io, format, cost, () => simulationTable(cost));
   return exits.conforms;
 }
 

@@ -9,7 +9,7 @@ import { existsSync } from 'node:fs';
 const EX_CONFIG = 78;
 
 const program = new URL('../dist/cli/main.js', import.meta.url);
-const builder = new URL('../tools/build.js', import.meta.url);
+const builder = new URL('../tools/build/build.ts', import.meta.url);
 
 const flaw = existsSync(builder) ? await buildClone() : flawOfPackage();
 if (flaw === undefined) await import(program.href);
@@ -21,7 +21,7 @@ else {
 /** @returns {Promise<string | undefined>} what keeps a clone from being built. */
 async function buildClone() {
   if (!existsSync(new URL('../node_modules/typescript', import.meta.url))) return 'run `npm ci` in this clone first';
-  const { build } = await import('../tools/build.js');
+  const { build } = await import('../tools/build/build.ts');
   return (await build()) === 0 ? undefined : 'the sources of this clone cannot be built: see above';
 }
 

@@ -13,7 +13,7 @@ export const compilerFlags: readonly string[] = [
   '--no-parallel-scavenge',
 ];
 
-/** Sets them for all threads of this process. Only programs and `conformance` call this: a library has no business doing so. */
+/** Sets them for all threads of this process. Only the kit's own programs call this: the user's process keeps its flags. */
 export function tuneCompiler(): void {
   for (const flag of compilerFlags) setFlagsFromString(flag);
 }

@@ -23,6 +23,7 @@ export interface Config {
   readonly faults?: string;
   /** Names of further faults, `all` or `none`. */
   readonly nemesis?: string | readonly string[];
+  readonly simulate?: boolean;
   readonly tune?: boolean;
   readonly without?: readonly CommandKind[];
   readonly runs?: number;

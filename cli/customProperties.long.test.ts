@@ -78,3 +78,16 @@ test.each([
   const said = await certify('memory', ['--custom-properties', file, ...small, '--jobs', '2']);
   expect(said).toMatchObject({ code: 64, err: expect.stringMatching(why) });
 });
+
+test('one without a suite is checked with a subject too, and one of another suite is named as left out', async () => {
+  const root = folderWith({
+    'own.mjs': `const check = (_, report) => report.violated('always', 'it fails');
+export default [{ id: 'X-1', title: 'never', check }, { id: 'X-2', title: 'never', suite: 'retention', check }];`,
+  });
+  const own = ['--custom-properties', join(root, 'own.mjs')];
+  expect(await certify('memory', ['--suite', 'quorum', '--runs', '1', '--bail', ...own])).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('always (X-1)'),
+    err: expect.stringContaining('X-2 is not checked, since its suite retention is not among those of this run'),
+  });
+});

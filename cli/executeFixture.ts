@@ -1,9 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import type { Adapter } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
-import { profileNameOf } from '../fixtures/documents.ts';
+import { designIn, profileNameOf } from '../fixtures/documents.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type ReplayResult, replayAny } from '../fixtures/replay.ts';
+import { withDesign } from '../model/design.ts';
 import { allProperties } from '../properties/catalog.ts';
 import { type CustomProperty, customProperties } from '../properties/custom/index.ts';
 import { withoutSecrets } from '../reports/redactor.ts';
@@ -29,7 +30,7 @@ export async function executeFixture(
   return withoutSecrets(() =>
     replayAny(
       replayable,
-      adapter ?? memoryAdapter(profile),
+      adapter ?? memoryAdapter(withDesign(profile, designIn(replayable))),
       [...allProperties, ...customProperties(custom)],
       profile,
       undefined,

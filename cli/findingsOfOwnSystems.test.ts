@@ -5,7 +5,7 @@ import type { Adapter, Observation, SyncSession } from '../adapters/adapter.ts';
 import { memoryAdapter } from '../adapters/memory.ts';
 import { mutantNamed } from '../adapters/mutants/catalog.ts';
 import { overriding } from '../adapters/testing/doubles.ts';
-import { type CampaignOptions, newJudge, runCampaign, runSync } from '../engine/index.ts';
+import { type CampaignOptions, campaignDefaults, newJudge, runCampaign, runSync } from '../engine/index.ts';
 import { testScenario } from '../engine/testing/index.ts';
 import { crash, createTable, fault, load, query, wait } from '../model/commands/script.ts';
 import { plainCluster, plainDisk } from '../model/plainCluster.ts';
@@ -122,4 +122,19 @@ test('moves onto another medium are found without any random scenario', { tags: 
   const properties = propertiesOf(['balancing']).filter(({ id }) => id === 'LB-10' || id === 'LB-15');
   const { counterexamples } = await runCampaign({ adapter, profile, suites: ['balancing'], properties, ...size });
   expect(counterexamples).toContainEqual(expect.objectContaining({ property: 'LB-15', kind: 'medium changed' }));
+});
+
+test('a default run finds a move from SSD to HDD while an SSD has room', { tags: 'long' }, async () => {
+  const suites = ['balancing'] as const;
+  const properties = propertiesOf(suites).filter(({ id }) => id === 'LB-15');
+  const campaign = { ...campaignDefaults, profile, suites, properties, shrinkExecutions: 0, timeLimitMs: undefined };
+  const faulty = memoryAdapter(profile, mutantNamed('moves-end-on-hdd') ?? expect.unreachable());
+  const { counterexamples } = await runCampaign({ ...campaign, adapter: faulty, bail: true });
+  expect(counterexamples[0]).toMatchObject({
+    kind: 'medium changed',
+    message: expect.stringMatching(/ends on HDD, but \w+ has room on SSD/),
+  });
+  // The sound twin gets the same scenarios, as far as the bug has needed them.
+  const sound = await runCampaign({ ...campaign, adapter: reference, runs: (counterexamples[0]?.foundRun ?? 0) + 1 });
+  expect(sound.properties).toMatchObject([{ id: 'LB-15', verdict: 'pass' }]);
 });

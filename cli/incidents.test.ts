@@ -19,8 +19,9 @@ import { plainCluster } from '../model/plainCluster.ts';
 import { profiles } from '../model/profile.ts';
 import type { Command } from '../model/scenario.ts';
 import { incidentProperties as properties } from '../properties/incidents.ts';
+import { campaignDocument } from '../reports/campaign/document.ts';
+import { writeDocument } from '../reports/document/folder.ts';
 import { findingsOf } from '../reports/findings.ts';
-import { writeFindings } from '../reports/folder.ts';
 import { replayingAdapter } from '../reports/recordings/runs/adapter.ts';
 import { recordedAdapter } from '../reports/recordings/runs/record.ts';
 import { reporterFiles } from '../reports/reporters.ts';
@@ -67,8 +68,8 @@ test('every report of a campaign has the stacks, and its fixture tells the fault
   const result = await runCampaign({ ...search, adapter: faulty, profile, properties, timeLimitMs: undefined });
   const out = join(folder, 'report');
   const findings = findingsOf(result, { out, named: undefined, complete: true });
-  writeFindings(
-    findings,
+  writeDocument(
+    campaignDocument(findings),
     await reporterFiles(['html', 'junit', 'sarif'], campaignView(findings), { root: '.', version: '1' }),
   );
   const withCycles = ['report.json', 'report.md', 'report.html', 'junit.xml'];
@@ -220,7 +221,7 @@ test.each<Command>([
     timeLimitMs: undefined,
   });
   const out = join(folder, command.do);
-  writeFindings(findingsOf(result, { out, named: undefined, complete: true }), new Map());
+  writeDocument(campaignDocument(findingsOf(result, { out, named: undefined, complete: true })));
   expect(read(command.do, 'counterexamples/EX-1/transcript.sql')).toContain('only on a stepped frontend');
   expect(await tabletproof(['promote', 'EX-1', '--from', out, '--to', join(folder, 'kept')])).toMatchObject({
     code: 0,

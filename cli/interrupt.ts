@@ -1,5 +1,4 @@
 import { endProcess } from '../adapters/module/exiting.ts';
-import { liftFakes } from '../adapters/realTime.ts';
 import { exits } from './exits.ts';
 
 /** A supervisor may send `SIGTERM` twice at once, so a second one does not end the cleaning up. This time does. */
@@ -24,8 +23,6 @@ export function onInterrupt(bye: () => Promise<void>): () => void {
   const exit = (): void => endProcess(exits.interrupted);
   let leaving: Promise<void> | undefined;
   const leave = (signal: NodeJS.Signals): void => {
-    // The signal may come while the user's code awaits real I/O, with its timers faked.
-    liftFakes();
     if (signal === 'SIGTERM') setTimeout(exit, GRACE_MS).unref();
     else if (leaving !== undefined) exit();
     hasSignal = true;
@@ -38,6 +35,30 @@ export function onInterrupt(bye: () => Promise<void>): () => void {
     clearImmediate(waiting);
     for (const signal of signals) process.off(signal, leave);
   };
+}
+
+/** Does work that cleans up after itself. Ctrl-C aborts its signal, and the process ends with 130 once the work has. */
+export function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupt = new AbortController();
+  const ended = work(interrupt.signal);
+  const removeHandler = onInterrupt(async () => {
+    interrupt.abort();
+    await Promise.allSettled([ended]);
+  });
+  return ended.finally(removeHandler);
+}
+
+/**
+ * Waits for work, but gives `soFar` at once on Ctrl-C. The terminal also interrupts the target's processes, so what
+ * fails after that is no finding.
+ */
+export function untilInterrupt<T>(signal: AbortSignal, work: Promise<T>, soFar: () => T): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const end = (): void => resolve(soFar());
+    if (signal.aborted) end();
+    signal.addEventListener('abort', end);
+    void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', end));
+  });
 }
 
 /**

@@ -92,7 +92,7 @@ describe('over the wire', { tags: 'long' }, () => {
     await until(() => existsSync(join(out, 'report.json')));
     run.child.kill(signal);
     expect(await run.ended).toBe(130);
-    expect(run.text.err).toMatch(/interrupted; \d+ counterexamples? can be found in/);
+    expect(run.text.out).toContain(`report: ${join(out, 'report.html')}`);
     const report = JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'));
     expect(report).toMatchObject({ verdict: 'violates', complete: false });
     expect(existsSync(join(out, report.counterexamples[0].path))).toBe(true);

@@ -11,8 +11,9 @@ import { run } from './program.ts';
 tuneCompiler();
 
 const args = process.argv.slice(2);
+const stdout = takeStandardOutput(args);
 
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+stdout.on('error', (error) => {
   if (error.code !== 'EPIPE') {
     process.stderr.write(`tabletproof: the output cannot be written: ${error.message}\n`);
     endProcess(exits.configuration);
@@ -25,9 +26,8 @@ process.on('exit', endStrayChildren);
 process.on('uncaughtExceptionMonitor', (error) => redactError(error));
 
 refuseExits();
-const stdout = takeStandardOutput();
 
 const code = await run(args, { stdout, stderr: process.stderr, env: process.env });
 // Not process.exit(): a pipe may still hold output that has not been read.
 process.exitCode = code;
-if (!isInterrupted()) exitDespiteStrayHandles(code, stdout);
+if (!isInterrupted()) exitDespiteStrayHandles(code, stdout.flush);

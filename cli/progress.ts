@@ -1,4 +1,4 @@
-import { onRealClock } from '../adapters/realTime.ts';
+import { asOwnWork } from '../adapters/realTime.ts';
 import { redact } from '../adapters/secrets/redact.ts';
 import type { Progress } from '../engine/index.ts';
 import { counted, plain } from '../reports/text.ts';
@@ -91,7 +91,7 @@ export class SearchProgress implements ProgressLine, Terminal {
 
   /** Keeps telling the state while the work goes on. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    const timer = setInterval(onRealClock, 1_000, () => this.#tick());
+    const timer = setInterval(asOwnWork, 1_000, () => this.#tick());
     try {
       return await work();
     } finally {
@@ -167,7 +167,7 @@ export async function announced<T>(terminal: Terminal, text: string, work: () =>
     if (terminal.isTTY === true) line.show(going);
     else if (seconds === inPipe.firstSeconds || seconds % inPipe.everySeconds === 0) terminal.write(`${going}\n`);
   };
-  const timer = setInterval(onRealClock, 1_000, tick);
+  const timer = setInterval(asOwnWork, 1_000, tick);
   try {
     return await work();
   } finally {

@@ -3,11 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { noteSecrets } from '../adapters/secrets/sources.ts';
 import { singleUseKinds } from '../adapters/starrocks/live/capabilities.ts';
 import { altersUndoably } from '../adapters/starrocks/live/undoableActions.ts';
-import { byConventions, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
+import { byConventions, designIn, type Fixture, profileNameOf, type Replayable } from '../fixtures/documents.ts';
 import { measureReplay } from '../fixtures/measure.ts';
 import { expectProfile, readReplayable } from '../fixtures/read.ts';
 import { type Evidence, type ReplayFailure, type ReplayResult, replayAny, unjudgedReplay } from '../fixtures/replay.ts';
 import { diskFaultsIn } from '../model/commands/unmodelled.ts';
+import { withDesign } from '../model/design.ts';
 import type { Profile, ProfileName } from '../model/profile.ts';
 import { allProperties } from '../properties/catalog.ts';
 import type { Property } from '../properties/questions/index.ts';
@@ -25,6 +26,7 @@ import { type CustomOptions, loadCustomProperties } from './customProperties.ts'
 import { UsageError } from './errors.ts';
 import { closedOnInterrupt } from './interrupt.ts';
 import { replayCompared } from './library.ts';
+import type { ProgressLine } from './progress.ts';
 import { type Saved, type SaveOptions, saveFailure } from './saveFailure.ts';
 import { altersOn, replayAlters } from './staging/alters.ts';
 import type { Staged, StagingOptions } from './staging/replay.ts';
@@ -71,18 +73,14 @@ async function replayFile(
   { profile: name, ...treatment }: ReplayOnOptions,
 ): Promise<ReplayResult> {
   const path = source instanceof URL ? fileURLToPath(source) : source;
-  const entry = caseTargetFor(target);
-  if (entry !== undefined) return (await import('./cases/regression.ts')).replayCaseOn(entry, path, target);
   const profile = name === undefined ? {} : { profile: expectProfile(name, 'the options of replayOn()', '/profile') };
-  const replayable = readReplayable(path);
-  if (treatment.allowDestructive !== true) await expectPermission(target, process.env);
+  if (treatment.allowDestructive !== true && caseTargetFor(target) === undefined)
+    await expectPermission(target, process.env);
   const options = { target, ...treatment, ...profile, allowDestructive: true } as const;
-  const simulations = new Simulations();
-  const { profile: _, ...result } = await replayNamed(path, replayable, options, {
-    env: process.env,
-    simulations,
-  }).finally(() => simulations.close());
-  return result;
+  const [replayed] = (await replayFiles([path], options, { env: process.env })) ?? [];
+  if (replayed === undefined) throw new Error(`the replay of ${path} was interrupted`);
+  const { path: _path, profile: _profile, notes = [], ...result } = replayed;
+  return { ...result, ...(notes.length > 0 && { notes }) };
 }
 
 /** @throws UsageError when replaying harms the target, and the environment does not allow that for this very one. */
@@ -101,17 +99,49 @@ export type Replayed = ReplayResult & Saved & Staged & { readonly profile?: stri
 export type ReplayOptions = TargetOptions &
   SaveOptions &
   StagingOptions &
-  CustomOptions & { readonly profile?: Profile; readonly conventions?: true; readonly harm?: boolean };
+  CustomOptions & {
+    readonly profile?: Profile;
+    readonly conventions?: true;
+    readonly harm?: boolean;
+    readonly simulate?: boolean;
+  };
+
+/** The same, with the file. */
+export type ReplayedFile = Replayed & { readonly path: string };
 
 /** Where the command line runs. A test has no terminal, and leaves interrupts to its runner. */
-type Place = Pick<Io, 'env'> & { readonly terminal?: Io['stderr']; readonly simulations: Simulations };
+export type Place = Pick<Io, 'env'> & { readonly terminal?: Io['stderr']; readonly progress?: ProgressLine };
 
-/** Replays what a file holds on the target of these options. */
-export async function replayNamed(
+type SharedPlace = Place & { readonly simulations: Simulations };
+
+/** Replays files on the target of these options, for the command and for tests. Gives undefined after Ctrl-C. */
+export async function replayFiles(
+  paths: readonly string[],
+  options: ReplayOptions,
+  place: Place,
+): Promise<readonly ReplayedFile[] | undefined> {
+  const entry = caseTargetFor(options.target);
+  if (entry !== undefined) return (await import('./cases/replay.ts')).replayCases(entry, paths, options, place);
+  // All files are read before any of them is run, so that a broken one costs nothing.
+  const inputs = paths.map((path) => ({ path, replayable: readReplayable(path) }));
+  const simulations = new Simulations();
+  const results: ReplayedFile[] = [];
+  try {
+    for (const { path, replayable } of inputs) {
+      place.progress?.show(`${results.length + 1}/${inputs.length} ${path}`);
+      results.push({ path, ...(await replayNamed(path, replayable, options, { ...place, simulations })) });
+    }
+  } finally {
+    await simulations.close();
+  }
+  return results;
+}
+
+async function replayNamed(
   path: string,
   replayable: Replayable,
   options: ReplayOptions,
-  place: Place,
+  place: SharedPlace,
 ): Promise<Replayed> {
   // The profile of a release would take the bugs of that release for granted, so the file's holds unless the user names another.
   const profile = options.profile ?? expectProfile(profileNameOf(replayable), path, '/profile');
@@ -139,7 +169,7 @@ async function staged(
   fixture: Fixture,
   judging: Judging,
   options: ReplayOptions,
-  { terminal, simulations }: Place,
+  { terminal, simulations }: SharedPlace,
 ): Promise<Replayed> {
   const { clusterNamed } = await import('./targets/cluster.ts');
   const { replayStaged } = await import('./staging/replay.ts');
@@ -159,7 +189,7 @@ async function openFor(
   replayable: Replayable,
   profile: Profile,
   options: ReplayOptions,
-  { env, terminal = standardError }: Place,
+  { env, terminal = standardError }: SharedPlace,
 ): Promise<OpenTarget> {
   // Tests that judge adapters of their own only, need not load what reaches the others.
   const { openTarget, parseTarget } = await import('./targets/registry.ts');
@@ -167,25 +197,32 @@ async function openFor(
   const fixture = replayable.form === 'law' ? undefined : replayable.fixture;
   const spec = parseTarget(options.target, env);
   const diskFaults = fixture === undefined ? [] : diskFaultsIn(fixture.scenario);
-  return openTarget(spec, profile, options.allowDestructive === true, {
-    ...(await wishesOf(options, env)),
-    ...(spec.diskFaults && diskFaults.length > 0 && { diskFaults, only: corePromises }),
-    isProfileGiven: true,
-    topology: fixture?.scenario.topology,
-    mustRepeat: fixture?.compared !== undefined,
-    hasSharedData: fixture?.scenario.topology.sharedData !== undefined,
-    wasInRealTime: options.save === undefined && fixture !== undefined && wasFoundInRealTime(fixture),
-    needsDefaultTimings: fixture !== undefined && needsDefaultTimings(fixture),
-    mayAlter: fixture !== undefined && altersUndoably(fixture.scenario.commands),
-    terminal,
-  });
+  // The reference takes any design. Every other target says for itself which it has.
+  const isModel = options.target === 'memory' || options.target.startsWith('memory:');
+  return openTarget(
+    spec,
+    withDesign(profile, isModel ? designIn(replayable) : undefined),
+    options.allowDestructive === true,
+    {
+      ...(await wishesOf(options, env)),
+      ...(spec.diskFaults && diskFaults.length > 0 && { diskFaults, only: corePromises }),
+      isProfileGiven: true,
+      topology: fixture?.scenario.topology,
+      mustRepeat: fixture?.compared !== undefined,
+      hasSharedData: fixture?.scenario.topology.sharedData !== undefined,
+      wasInRealTime: options.save === undefined && fixture !== undefined && wasFoundInRealTime(fixture),
+      needsDefaultTimings: fixture !== undefined && needsDefaultTimings(fixture),
+      mayAlter: fixture !== undefined && altersUndoably(fixture.scenario.commands),
+      terminal,
+    },
+  );
 }
 
 async function replayAsItIs(
   replayable: Replayable,
   { properties, profile }: Judging,
   options: ReplayOptions,
-  place: Place,
+  place: SharedPlace,
 ): Promise<Replayed> {
   const opening = openFor(replayable, profile, options, place);
   const { adapter, close } = await (place.terminal === undefined ? opening : closedOnInterrupt(opening));

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { Adapter } from '../adapters/adapter.ts';
 import type { Profile } from '../model/profile.ts';
-import { inSuites, propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
+import { propertiesOf, propertiesWithSafety } from '../properties/catalog.ts';
 import { incidentProperties, isListedFor } from '../properties/incidents.ts';
 import { missingFor, type Property, type Suite } from '../properties/questions/index.ts';
-import { selectedAmong, suitesFor } from '../properties/selection.ts';
+import { isCheckedIn, selectedAmong, suitesFor, whyNotChecked } from '../properties/selection.ts';
 import type { Custom } from './customProperties.ts';
 import { UsageError } from './errors.ts';
 
@@ -36,7 +36,7 @@ export function narrowed<Options extends SelectOptions & Custom & { readonly sui
   if (properties === undefined && clauses === undefined) return options;
   try {
     const chosen = selectedAmong(
-      [...propertiesOf(suite), ...incidentProperties, ...inSuites(custom, suite)],
+      [...propertiesOf(suite), ...incidentProperties, ...custom.filter((each) => isCheckedIn(each, suite))],
       { properties, clauses },
       profile,
     );
@@ -49,7 +49,17 @@ export function narrowed<Options extends SelectOptions & Custom & { readonly sui
 
 /** What a campaign on these suites is judged by. */
 export function judgedIn(suites: readonly Suite[], { only, custom = [] }: Only & Custom): readonly Property[] {
-  return [...propertiesWithSafety(suites), ...inSuites(custom, suites)].filter(({ id }) => only?.includes(id) ?? true);
+  const own = custom.filter((each) => isCheckedIn(each, suites));
+  return [...propertiesWithSafety(suites), ...own].filter(({ id }) => only?.includes(id) ?? true);
+}
+
+/** Names the custom properties that these suites leave out, unless the user has chosen the properties. */
+export function uncheckedCustomLines(
+  suites: readonly Suite[],
+  { only, custom = [] }: Only & Custom,
+): readonly string[] {
+  const unchecked = only ? [] : custom.filter((each) => !isCheckedIn(each, suites));
+  return unchecked.map((each) => `warning: ${each.id} is not checked, since ${whyNotChecked(each)}`);
 }
 
 /** Whether the selection leaves the suites open: a check inside the target can fail in any scenario. */

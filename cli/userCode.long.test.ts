@@ -25,7 +25,11 @@ const files = {
     };
     export const exits = atEachLoad(() => process.exit(0));
     export const catches = atEachLoad(() => { try { exit(0); } catch {} });
-    export const logs = atEachLoad(() => console.log('logging in with', process.env.DB_PASSWORD));`,
+    export const logs = atEachLoad(() => console.log('logging in with', process.env.DB_PASSWORD));
+    export const writesBelow = atEachLoad(() => {
+      process.getBuiltinModule('node:fs').writeSync(1, 'from a logger with ' + process.env['odd.name']);
+      process.getBuiltinModule('node:child_process').execSync('echo from a child', { stdio: 'inherit' });
+    });`,
   'driver.mjs': `
     const ids = [];
     const write = async (id) => (ids.push(id), 'ok');
@@ -43,7 +47,7 @@ for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, nam
 function node(...args: readonly string[]) {
   return spawnSync(process.execPath, args, {
     cwd: folder,
-    env: { ...process.env, DB_PASSWORD: 'hush-hush-4711' },
+    env: { ...process.env, DB_PASSWORD: 'hush-hush-4711', 'odd.name': 'its variable' },
     encoding: 'utf8',
   });
 }
@@ -82,4 +86,11 @@ test('what an adapter prints stays out of the JSON, and has no secret', () => {
   const { report, stderr } = certify('module:adapter.mjs#logs', ...short);
   expect(report.kind).toBe('tabletproof-report');
   expect(stderr).toContain('logging in with ***');
+});
+
+test.each(['1', '2'])('so does what its loggers and programs write to the descriptor, with --jobs %s', (jobs) => {
+  const { report, stderr } = certify('module:adapter.mjs#writesBelow', ...short, '--jobs', jobs);
+  expect(report.kind).toBe('tabletproof-report');
+  expect(stderr).toContain('from a logger with its variable');
+  expect(stderr).toContain('from a child');
 });

@@ -1,4 +1,6 @@
+import { flawOfDesign, isDesign } from '../adapters/stdio/design.ts';
 import { allKinds } from '../model/commands/kinds.ts';
+import type { Departures } from '../model/design.ts';
 import { type Profile, profileNamed, profileNames } from '../model/profile.ts';
 import type { CommandKind } from '../model/scenario.ts';
 import type { Suite } from '../properties/questions/index.ts';
@@ -70,4 +72,16 @@ export function timeValue(text: string): number {
   const valueMs = Math.round(Number(amount) * (MS_PER_UNIT[unit] ?? Number.NaN));
   if (amount !== '' && valueMs > 0) return valueMs;
   throw new UsageError(`--time is '${text}', but must be a time above 0 such as 30, 30s, 5m or 1h`);
+}
+
+/** A design, written as JSON. */
+export function designValue(text: string): Departures {
+  let declared: unknown;
+  try {
+    declared = JSON.parse(text);
+  } catch {
+    throw new UsageError('--design must be JSON, such as {"keep":3}');
+  }
+  if (isDesign(declared)) return declared;
+  throw new UsageError(`--design ${flawOfDesign(declared)}`);
 }

@@ -1,14 +1,18 @@
 /** The entry point `tabletproof/vitest`. */
 
-import { isMainThread } from 'node:worker_threads';
-import { campaignDefaults } from '../engine/index.ts';
+import type { Adapter } from '../adapters/adapter.ts';
+import { seedingCopies } from '../adapters/simulator/random/install.ts';
+import { type ComparisonSettings, comparison as declareComparison } from '../extensions/compare/vitest/comparison.ts';
+import type { Profile } from '../model/profile.ts';
 import { declareConformance } from '../reports/vitest/conformance.ts';
 import type { ConformanceSettings } from '../reports/vitest/options.ts';
-import { tuneCompiler, tuneForShortRun } from './compiling.ts';
 import { runCampaign } from './runCampaign.ts';
 
-export { type ComparisonSettings, comparison } from '../extensions/compare/vitest/comparison.ts';
+export type { ComparisonSettings } from '../extensions/compare/vitest/comparison.ts';
 export type { ConformanceSettings } from '../reports/vitest/options.ts';
+
+/** A test file imports its adapter next, and has done so when it declares its tests. */
+const imports = seedingCopies();
 
 /**
  * Declares one test for each property that a system must have. They share one campaign, which runs when the first of them does and is
@@ -17,10 +21,21 @@ export type { ConformanceSettings } from '../reports/vitest/options.ts';
  * @param options what is judged and how thoroughly; the in-memory reference when absent.
  */
 export function conformance(options: ConformanceSettings = {}): void {
-  declareConformance(options, (campaign) => {
-    // By default vitest gives each test file a process, in which compiling would take as long as the campaign itself.
-    if (isMainThread) tuneCompiler();
-    if (isMainThread && campaign.runs <= campaignDefaults.runs) tuneForShortRun();
-    return runCampaign(campaign);
-  });
+  imports[Symbol.dispose]();
+  const { adapter } = options;
+  declareConformance(typeof adapter === 'function' ? { ...options, adapter: seeding(adapter) } : options, runCampaign);
+}
+
+/** The function may import the adapter only when it is called. */
+function seeding(make: (profile: Profile) => Adapter | Promise<Adapter>): typeof make {
+  return async (profile) => {
+    using _ = seedingCopies();
+    return await make(profile);
+  };
+}
+
+/** Declares two tests that share one comparison. Both fail when there is no verdict. */
+export function comparison(settings: ComparisonSettings): void {
+  imports[Symbol.dispose]();
+  declareComparison(settings);
 }

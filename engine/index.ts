@@ -29,6 +29,7 @@ export { wireLawSamples } from './campaign/policy.ts';
 export { coverageFirst } from './campaign/steering/coverageFirst.ts';
 export { chooserOf, type Generation } from './campaign/steering/generation.ts';
 export { sampleFor } from './campaign/steering/sample.ts';
+export { suitesForTarget } from './campaign/targetSuites.ts';
 export { walkOptionsOf } from './campaign/walkOptions.ts';
 export { generationOf, runJob } from './campaign/work.ts';
 export { runCampaign } from './runCampaign.ts';
@@ -67,6 +68,7 @@ export { fixedScenarios } from './scenarios/fixed/catalog.ts';
 export { FIXED_SOURCE } from './scenarios/fixed/definition.ts';
 export { oneByWeight, oneOf, type Random } from './scenarios/random.ts';
 export { drillCount } from './scenarios/scripts/drills.ts';
+export { designExercises } from './scenarios/scripts/exercises/designs.ts';
 export { aLongTime, aWhile } from './scenarios/scripts/exercises/exercise.ts';
 export { exerciseFamilies } from './scenarios/scripts/exercises/families.ts';
 export * from './scenarios/scripts/probes.ts';
@@ -74,6 +76,7 @@ export { seeded, seededFor } from './scenarios/seeded.ts';
 export { OPENING_RUNS } from './scenarios/sources.ts';
 export { topicsOf } from './scenarios/swarm/topics.ts';
 export { walk, walkDrill } from './scenarios/walk.ts';
+export { fittedToDesign } from './scenarios/walking/design.ts';
 export { drawableSuites, isSharedDataSuite } from './scenarios/walking/suites.ts';
 export { type FailureKind, findingKey, interruption, type Repetition, type Shard } from './search/index.ts';
 export { inLanes } from './search/pacing/lanes.ts';
@@ -94,22 +97,29 @@ export {
   type SubjectKind,
   subjectKinds,
 } from './tolerating/deviation.ts';
-export { mustComeAgain, unconfirmedIn } from './tolerating/doubts.ts';
+export { unconfirmedIn } from './tolerating/doubts.ts';
 export { judgeOf, neededFor } from './tolerating/knowingJudge.ts';
 export { joined } from './tolerating/occurrences.ts';
+export { mustComeAgain } from './tolerating/recurrence.ts';
 export { releaseOf } from './tolerating/release.ts';
 export type { Campaign } from './tolerating/terms.ts';
 export { accuses, byList, isTolerated, unexcusedFacts } from './tolerating/tolerate.ts';
-export { resultBesideBaseline } from './verdict/baseline.ts';
-export { judgedWithList } from './verdict/deviations.ts';
-export { outdatedRecords } from './verdict/entries.ts';
+export {
+  type CaseVerdict,
+  caseResult,
+  type JudgedCase,
+  type ListedProperty,
+  type UncheckedProperty,
+} from './verdict/cases.ts';
+export { judgedWithList, resultBesideBaseline } from './verdict/deviations.ts';
 export type { GoalResult } from './verdict/goals.ts';
-export { type DatedList, isListed, judgedCaseList, markedByList, occurrencesBehind } from './verdict/listedCases.ts';
+export { gateVerdict, judged, runRecords, situationsLacking } from './verdict/judge.ts';
+export { appliedTo, type DatedList, isListed, markedByList, occurrencesBehind } from './verdict/listedCases.ts';
 export { addShrunk, mergeShards } from './verdict/merging.ts';
 export { type FixtureOutcome, oldBugResults, withoutNotes } from './verdict/oldBugs.ts';
-export { emptyTotals, listedOf, resultOf, type Totals } from './verdict/result.ts';
+export { emptyTotals, interimResult, resultOf, type Totals } from './verdict/result.ts';
 export type { LinesWithReason, SessionAccount } from './verdict/sessionAccount.ts';
-export { type SubjectResult, subjectResults, subjectVerdict, subjectVerdicts } from './verdict/subjects.ts';
+export { type SubjectResult, scopesOf, subjectResults, subjectVerdicts } from './verdict/subjects.ts';
 export { addSkipped, addUnjudged, byStep, putInOrder, sumOf, tallyOf } from './verdict/tally.ts';
 export type {
   CampaignResult,
@@ -117,8 +127,9 @@ export type {
   OldBug,
   OldBugResult,
   PropertyResult,
+  RunFinding,
+  RunResult,
   SituationResult,
   Tally,
 } from './verdict/types.ts';
 export { oldBugStatuses } from './verdict/types.ts';
-export { campaignRecords, gateVerdict, situationsLacking, verdictsOf } from './verdict/verdict.ts';

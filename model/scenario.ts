@@ -7,6 +7,7 @@ import type { FullInspection, Monitor, Statement } from './commands/inspected.ts
 import type { Pause } from './commands/pause.ts';
 import type { DenseSwitch, FaultSwitch } from './commands/switches.ts';
 import type { Unmodelled } from './commands/unmodelled.ts';
+import type { Designed } from './design.ts';
 import type { SharedDataSpec, SnapshotCommand } from './snapshot/commands.ts';
 import type { JobState } from './snapshot/state.ts';
 
@@ -342,11 +343,13 @@ export type Outcome =
   | { readonly kind: 'indefinite'; readonly message: string };
 
 /** A replayable run: where it starts, what happens, and how what the specification leaves open is decided. */
-export interface Scenario {
+export interface Scenario extends Designed {
   readonly profile: string;
   readonly suite: string;
   readonly topology: Topology;
   readonly commands: readonly TimedCommand[];
   /** For the i-th command the decisions it takes, in order; missing ones are 0. */
   readonly choices: readonly (readonly number[])[];
+  /** Draws the random numbers of an adapter with `fakeTimers`; 0 when absent. */
+  readonly seed?: number;
 }

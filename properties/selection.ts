@@ -5,7 +5,7 @@ import { allProperties } from './catalog.ts';
 import { clauses } from './clauses.ts';
 import { isCustomId } from './custom/index.ts';
 import type { Property, Suite } from './questions/index.ts';
-import { isBaseSuite, isInSuites } from './subjects.ts';
+import { basesOf, isBaseSuite, isInSuites } from './subjects.ts';
 
 /** Some properties, by their ids and by those of their clauses. Where both are given, each adds to the other. */
 export interface Selection {
@@ -58,6 +58,20 @@ function propertyId(text: unknown, all: readonly Property[]): string {
   return found.id;
 }
 
+/**
+ * Whether a run of these suites checks a property. No subject lists a custom property among its own, so that is checked
+ * wherever the scenarios of its suite run.
+ */
+export function isCheckedIn(property: Pick<Property, 'id' | 'suite'>, chosen: readonly Suite[]): boolean {
+  if (isInSuites(property, chosen)) return true;
+  return isCustomId(property.id) && chosen.flatMap(basesOf).some((base) => base === property.suite);
+}
+
+/** Why a run leaves a custom property out. */
+export function whyNotChecked({ suite }: Property): string {
+  return `its suite ${suite} is not among those of this run`;
+}
+
 /** The suites to which these properties belong. */
 export function suitesOf(chosen: readonly Property[]): readonly Property['suite'][] {
   return [...new Set(chosen.map(({ suite }) => suite))];
@@ -66,5 +80,5 @@ export function suitesOf(chosen: readonly Property[]): readonly Property['suite'
 /** The suites that a run of only these properties needs. Subjects stay, since a finding is replayed by the properties of its subject. */
 export function suitesFor(chosen: readonly Property[], given: readonly Suite[]): readonly Suite[] {
   if (given.every(isBaseSuite)) return suitesOf(chosen);
-  return given.filter((suite) => chosen.some((each) => isInSuites(each, [suite])));
+  return given.filter((suite) => chosen.some((each) => isCheckedIn(each, [suite])));
 }

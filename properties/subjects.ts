@@ -1,3 +1,4 @@
+import { type Designed, mostLagging } from '../model/design.ts';
 import type { Scenario } from '../model/scenario.ts';
 import {
   type BaseSuite,
@@ -117,6 +118,11 @@ export function demandOn(
   if (only.includes(property.id) || !isInSuites(property, subjects)) return 'usual';
   if (!chosen.includes(property.suite)) return 'optional';
   return subjects.some((each) => each === property.suite) ? 'if possible' : 'usual';
+}
+
+/** Whether a declared design keeps a system out of the situation that a main promise is about. Under ALL alone no replica misses a load. */
+export function isWaivedBy(designed: Designed, id: string): boolean {
+  return id === 'CL-1' && mostLagging(designed, 3) === 0;
 }
 
 /** The clauses that the test vectors of these subjects are about. Base suites have none here: their scenarios name them. */

@@ -1,4 +1,5 @@
-import type { CampaignResult, Note, PropertyResult } from '../engine/index.ts';
+import type { Counterexample, Note, PropertyResult, RunResult } from '../engine/index.ts';
+import { declarationsOf } from '../model/design.ts';
 import { isCycle } from '../properties/incidents.ts';
 import type { Basis } from '../properties/questions/index.ts';
 import { counted, plain } from './text.ts';
@@ -15,7 +16,13 @@ export function declarableLines(basis: Basis | undefined): readonly string[] {
   return names === undefined ? [] : [`a system with other settings can declare them as config: ${names.join(', ')}`];
 }
 
-/** The same as a paragraph of a page. */
+/** Under which declarations a finding would go away; nothing where there is none. */
+export function designLines({ excusedBy = [] }: Counterexample): readonly string[] {
+  const declarations = excusedBy.flatMap(declarationsOf).join(' or ');
+  return excusedBy.length === 0 ? [] : [`These steps pass if the system declares ${declarations} in its design.`];
+}
+
+/** The basis as a paragraph of a page. */
 export function basisSentence(basis: Basis): string {
   return `This is ${[basisText(basis), ...declarableLines(basis)].join('; ')}.`;
 }
@@ -23,13 +30,13 @@ export function basisSentence(basis: Basis): string {
 /** A note, with the id of its property. */
 type OwnedNote = Note & { readonly id: string };
 
-function notesOf({ properties }: Pick<CampaignResult, 'properties'>): readonly OwnedNote[] {
+function notesOf({ properties }: Pick<RunResult, 'properties'>): readonly OwnedNote[] {
   const all = properties.flatMap(({ id, notes = [] }) => notes.map((note) => ({ ...note, id })));
   return [...all.filter(({ isNew }) => isNew), ...all.filter(({ isNew }) => !isNew)];
 }
 
 /** One line for each way in which the target differs from StarRocks, the new ones first. */
-export function noteLines(result: Pick<CampaignResult, 'properties'>): readonly string[] {
+export function noteLines(result: Pick<RunResult, 'properties'>): readonly string[] {
   return notesOf(result).map((note) => {
     const { id, kind, basis, isNew } = note;
     const named = `${isNew ? 'new: ' : ''}${id} (${kind})`;
@@ -41,8 +48,14 @@ export function noteLines(result: Pick<CampaignResult, 'properties'>): readonly 
   });
 }
 
+/** Each note by its property and kind, for the first screen; nothing without any. */
+export function noteNames(result: Pick<RunResult, 'properties'>): readonly string[] {
+  const names = notesOf(result).map(({ id, kind }) => plain(`${id} (${kind})`));
+  return names.length === 0 ? [] : [`notes, which --verbose explains: ${names.join(', ')}`];
+}
+
 /** One line about the notes that the run before did not have, which tells the first of them; none without any. */
-export function newNoteLines(result: Pick<CampaignResult, 'properties'>): readonly string[] {
+export function newNoteLines(result: Pick<RunResult, 'properties'>): readonly string[] {
   const fresh = notesOf(result).filter(({ isNew }) => isNew);
   const count = `${counted(fresh.length, 'new note')}${fresh.length > 1 ? ', the first' : ''}`;
   return fresh.slice(0, 1).map((note) => `${count}: ${note.id} (${note.kind}): ${seenOf(note)}`);

@@ -4,6 +4,7 @@ import { FIXED_SOURCE } from '../engine/index.ts';
 import type { Fixture, LawCase } from '../fixtures/documents.ts';
 import { kindFound, wasFoundByFrontendRun, wasFoundOn, wasFoundWith } from '../fixtures/origin.ts';
 import { jsonText } from '../fixtures/write.ts';
+import { type Designed, withDesign } from '../model/design.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { checkOf } from '../properties/incidents.ts';
 import { defaultTimingsFile, worstFile } from './findings.ts';
@@ -24,7 +25,7 @@ export const outcomesFile = 'outcomes.json';
 const mutantPrefix = 'memory:';
 
 /** What was judged, as far as a counterexample needs to know it. */
-export interface Judged {
+export interface Judged extends Designed {
   readonly target: string;
   /** The profile's name. */
   readonly profile: string;
@@ -98,7 +99,7 @@ function fixtureOf(counterexample: Counterexample, scenario: Scenario, judged: J
     found: { kind, target: plain(judged.target, STORY_LENGTH) },
     ...mutantOf(judged),
     ...conventionsOf(counterexample),
-    scenario,
+    scenario: withDesign(scenario, judged.design),
     expect: 'pass',
   };
 }

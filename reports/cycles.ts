@@ -1,7 +1,7 @@
 /** What reports say of cycles in the order of locks. */
 
 import type { Incident } from '../adapters/adapter.ts';
-import type { CampaignResult } from '../engine/index.ts';
+import type { RunResult } from '../engine/index.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { type Block, foldedBlocks, paragraphs, section } from './document/blocks.ts';
 import { stackLines } from './stacks.ts';
@@ -13,7 +13,7 @@ const CAVEAT =
   'A cycle alone fails nothing: its threads may never meet. One that the kit has made hang is also reported as LK-3.';
 
 /** The cycles that a campaign has noted. */
-export function cyclesIn({ properties }: Pick<CampaignResult, 'properties'>): readonly Cycle[] {
+export function cyclesIn({ properties }: Pick<RunResult, 'properties'>): readonly Cycle[] {
   return properties.flatMap(({ id, notes = [] }) => (isCycle({ property: id }) ? notes : []));
 }
 

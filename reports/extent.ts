@@ -1,10 +1,10 @@
-import type { CampaignResult } from '../engine/index.ts';
+import type { RunResult } from '../engine/index.ts';
 import { reachedText } from './situations.ts';
 import { racePhrases } from './story/races.ts';
 import { counted, plain } from './text.ts';
 
 type Extent = Pick<
-  CampaignResult,
+  RunResult,
   'situations' | 'races' | 'reach' | 'overlaps' | 'branches' | 'leftOut' | 'remarks' | 'bailed' | 'list'
 > & { readonly runs?: number };
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { CampaignResult, Counterexample } from '../engine/index.ts';
+import { withDesign } from '../model/design.ts';
 import { type Profile, profileNamed } from '../model/profile.ts';
 import { isCustomId } from '../properties/custom/index.ts';
 import { checkOf } from '../properties/incidents.ts';
@@ -57,7 +58,8 @@ export const defaultTimingsFile = 'default-timings.json';
 
 /** Tells every counterexample of a result, and groups them by cause. */
 export function findingsOf(result: CampaignResult, setting: Setting): Findings {
-  const profile = setting.complete ? (setting.inForce ?? profileNamed(result.profile)) : undefined;
+  const named = setting.complete ? (setting.inForce ?? profileNamed(result.profile)) : undefined;
+  const profile = named && withDesign(named, result.design);
   const folders = foldersOf(result.counterexamples);
   const stories = result.counterexamples.map((counterexample, nth) => {
     const title = result.properties.find(({ id }) => id === counterexample.property)?.title ?? counterexample.property;

@@ -50,8 +50,9 @@ export function replayCommand(path: string, named: NamedTarget): string {
 }
 
 /** A line for a shell that runs the kit. Reports are also read where it is not installed, and the name on npm is not ours. */
-export function kitCommand(words: readonly string[]): string {
-  return ['npx', '--no-install', 'tabletproof', ...words].map(shellWord).join(' ');
+export function kitCommand(words: readonly string[], nodeOption?: string): string {
+  const options = nodeOption === undefined ? [] : [`--node-options=${nodeOption}`];
+  return ['npx', '--no-install', ...options, 'tabletproof', ...words].map(shellWord).join(' ');
 }
 
 /** For the reader of a job's summary, in Markdown. */

@@ -37,8 +37,7 @@ import { expect, test } from 'vitest';
 
 // The system that showed the bug, as \`tabletproof replay --target\` names it, and how it is treated.
 ${warning}const target = ${literal(named.target)};
-const options = {
-${treatment.join('')}} as const;
+const options = {${treatment.length === 0 ? '' : '\n'}${treatment.join('')}} as const;
 
 test(${literal(name)}, async () => {
   const result = await replayOn(new URL('./${file}', import.meta.url), target, options);

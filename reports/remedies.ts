@@ -1,7 +1,7 @@
 import { type Capability, commandKinds } from '../adapters/adapter.ts';
 import { commandsOf } from '../adapters/starrocks/live/hooks/fault.ts';
 import { hookedFaults } from '../adapters/starrocks/live/hooks/faultHooks.ts';
-import { type CampaignResult, gateVerdict, type PropertyResult, subjectResults } from '../engine/index.ts';
+import { gateVerdict, type PropertyResult, type RunResult, subjectResults } from '../engine/index.ts';
 import type { Lack } from '../properties/prerequisites.ts';
 import { type RowKind, rowDefinitions, rowKinds } from '../properties/rowKinds.ts';
 import { subjectDefinitions } from '../properties/subjects.ts';
@@ -24,7 +24,7 @@ export function lackOf(properties: readonly PropertyResult[]): Lack {
 }
 
 /** What to change when the certificate is withheld although nothing has failed, and what more of a subject could be checked. */
-export function remediesOf(result: CampaignResult): readonly string[] {
+export function remediesOf(result: RunResult): readonly string[] {
   const { properties, target } = result;
   const verdict = gateVerdict(result);
   const isCluster = /^(mysql|containers|cluster):/.test(target);
@@ -60,7 +60,7 @@ function placesOf(kinds: readonly RowKind[]): string {
   return kinds.map((kind) => rowDefinitions[kind].place).join('; ');
 }
 
-function subjectsToChoose(result: CampaignResult): readonly string[] {
+function subjectsToChoose(result: RunResult): readonly string[] {
   const passed = subjectResults(result).filter(({ verdict }) => verdict === 'pass');
   return passed.length === 0
     ? []
@@ -68,7 +68,7 @@ function subjectsToChoose(result: CampaignResult): readonly string[] {
 }
 
 /** Leaving things out is no advice where each subject of the run would lose a main promise by it. */
-function leavesSomeSubject({ properties }: CampaignResult): boolean {
+function leavesSomeSubject({ properties }: RunResult): boolean {
   const promises = Object.values(subjectDefinitions)
     .map(({ main }) => properties.filter(({ id }) => main.includes(id)))
     .filter(({ length }) => length > 0);

@@ -5,17 +5,17 @@ import { memoryAdapter } from '../adapters/memory.ts';
 import { tempFolder } from '../adapters/testing/cleanup.ts';
 import { executeFixture } from '../cli/executeFixture.ts';
 import type { CampaignOptions, CampaignResult, Counterexample } from '../engine/index.ts';
-import { runCampaign } from '../engine/index.ts';
+import { findingKey, interimResult, runCampaign } from '../engine/index.ts';
 import { testCampaign, testScenario } from '../engine/testing/index.ts';
 import { parseStatement } from '../extensions/server/sql/index.ts';
 import { readFixture, readReplayable } from '../fixtures/read.ts';
 import { checkReportForm } from '../fixtures/schemas.ts';
 import { profiles } from '../model/profile.ts';
 import { type Rules, referenceRules } from '../model/replication/rules.ts';
+import { distinctBy } from '../model/util/lists.ts';
 import { propertiesOf } from '../properties/catalog.ts';
 import { reportFiles, writeReport } from './folder.ts';
 import { openReport } from './folders/report.ts';
-import { interimResult, withCounterexample } from './interim.ts';
 import { foldersOf, reportOf } from './report.ts';
 
 let folder = '';
@@ -125,7 +125,7 @@ describe('while the campaign runs', () => {
     await runCampaign({
       ...options,
       onCounterexample: (counterexample) => {
-        counterexamples = withCounterexample(counterexamples, counterexample);
+        counterexamples = distinctBy([counterexample, ...counterexamples], findingKey);
         writeReport(out, interimResult(options, { runs: 3, commands: 9, counterexamples }), false);
         const report = parsed(out, 'report.json');
         expect(checkReportForm(report)).toEqual({ value: report });
@@ -134,13 +134,6 @@ describe('while the campaign runs', () => {
     });
     expect(counterexamples.length).toBeGreaterThan(0);
     expect(readdirSync(join(out, 'counterexamples'))).toHaveLength(counterexamples.length);
-  });
-
-  test('a better counterexample takes the place of the one it improves', () => {
-    const other = { ...hostile, kind: 'other' };
-    const shorter = { ...hostile, shrinkExecutions: 9 };
-    expect(withCounterexample([hostile, other], shorter)).toEqual([shorter, other]);
-    expect(withCounterexample([hostile], other)).toEqual([hostile, other]);
   });
 });
 

@@ -4,6 +4,8 @@ import type {
   Counterexample,
   JudgedDeviations,
   PropertyResult,
+  RunFinding,
+  RunResult,
   SessionAccount,
   SituationResult,
 } from '../engine/index.ts';
@@ -28,7 +30,10 @@ export const MESSAGE_LENGTH = 20_000;
 
 type Origin = Pick<Counterexample, 'foundRun' | 'foundSource'>;
 type Effort = Pick<Counterexample, 'foundCommands' | 'shrinkExecutions'>;
-type Details = Pick<Counterexample, 'clauses' | 'basis' | 'stacks' | 'facts' | 'harm' | 'exceptions' | 'tolerated'>;
+type Details = Pick<
+  Counterexample,
+  'clauses' | 'basis' | 'excusedBy' | 'stacks' | 'facts' | 'harm' | 'exceptions' | 'tolerated'
+>;
 
 /** One counterexample as the report lists it. */
 export interface ReportedCounterexample extends Failure, Origin, Effort, Details {
@@ -69,7 +74,8 @@ export interface UnconfirmedFailure extends Failure, Origin {
  * What a certification found, as `report.json` holds it (`schemas/report.schema.json`). It has no times, durations, host
  * names or secrets, so that the same seed gives the same bytes. Only `recorded` differs, since a real system never repeats a run.
  */
-export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
+export interface Report
+  extends Pick<CampaignResult, 'design' | 'baseline' | 'bailed' | 'list' | 'leftOut' | 'remarks' | 'log'> {
   readonly kind: 'tabletproof-report';
   readonly version: 1;
   /** The version of the kit that wrote it. Absent in older files. */
@@ -121,6 +127,21 @@ export interface Report extends Pick<CampaignResult, 'baseline' | 'bailed' | 'li
  */
 export function reportOf(result: CampaignResult, complete: boolean): Report {
   const folders = foldersOf(result.counterexamples);
+  return runReport(result, complete, (counterexample, nth) => ({
+    commands: counterexample.evidence.form === 'law' ? 0 : counterexample.evidence.scenario.commands.length,
+    path: `${folders[nth]}/${replayFileOf(counterexample)}`,
+  }));
+}
+
+/** What only the workload knows of a counterexample. */
+type CaseDetails = Pick<ReportedCounterexample, 'commands' | 'path' | 'replay' | 'evidence' | 'lost'>;
+
+/** The report of a search on any target. */
+export function runReport<Found extends RunFinding>(
+  result: RunResult<Found>,
+  complete: boolean,
+  detailsOf: (found: Found, nth: number) => CaseDetails,
+): Report {
   const { verdict, target, profile, seed, runs, commands, interrupted, deviations } = result;
   const { bailed, leftOut, remarks, log, baseline } = result;
   const unconfirmed = unconfirmedIn(result).map(reportedUnconfirmed);
@@ -134,13 +155,14 @@ export function reportOf(result: CampaignResult, complete: boolean): Report {
     complete,
     target,
     profile,
+    ...(result.design && { design: result.design }),
     seed,
     runs,
     commands,
     subjects: subjectResults(result),
     properties: result.properties.map(reportedProperty),
     counterexamples: result.counterexamples.map((counterexample, nth) =>
-      reportedCounterexample(counterexample, folders[nth] ?? ''),
+      reportedCounterexample(counterexample, detailsOf(counterexample, nth)),
     ),
     ...(unconfirmed.length === 0 ? {} : { unconfirmed }),
     ...(tolerated.length === 0 ? {} : { tolerated }),
@@ -238,7 +260,7 @@ function reportedUnconfirmed({
   foundRun,
   foundSource,
   repetition,
-}: Counterexample): UnconfirmedFailure {
+}: RunFinding): UnconfirmedFailure {
   return {
     property,
     kind,
@@ -254,8 +276,11 @@ function reportedDeviations({ known, notJudged, outdated }: JudgedDeviations): J
   return { known, notJudged, outdated: outdated.map((sentence) => clip(sentence, MESSAGE_LENGTH)) };
 }
 
-function reportedCounterexample(counterexample: Counterexample, folder: string): ReportedCounterexample {
-  const { property, clauses, kind, message, evidence, foundCommands, foundRun, shrinkExecutions } = counterexample;
+function reportedCounterexample(
+  counterexample: RunFinding,
+  { commands, ...details }: CaseDetails,
+): ReportedCounterexample {
+  const { property, clauses, kind, message, foundCommands, foundRun, shrinkExecutions } = counterexample;
   const { foundSource, repetition, basis, exceptions, harm, withDefaultTimings, stacks, facts } = counterexample;
   return {
     property,
@@ -264,9 +289,10 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     message: clip(message, MESSAGE_LENGTH),
     ...reportedSubject(counterexample),
     ...(basis === undefined ? {} : { basis }),
+    ...(counterexample.excusedBy && { excusedBy: counterexample.excusedBy }),
     ...(stacks && { stacks }),
     ...(facts && { facts }),
-    commands: evidence.form === 'law' ? 0 : evidence.scenario.commands.length,
+    commands,
     foundCommands,
     foundRun,
     ...(foundSource === undefined ? {} : { foundSource }),
@@ -279,7 +305,7 @@ function reportedCounterexample(counterexample: Counterexample, folder: string):
     ...(withDefaultTimings === undefined || withDefaultTimings.wasUnchecked
       ? {}
       : { showsWithDefaultTimings: withDefaultTimings.scenario !== undefined }),
-    path: `${folder}/${replayFileOf(counterexample)}`,
+    ...details,
     ...(counterexample.tolerated === undefined ? {} : { tolerated: counterexample.tolerated }),
   };
 }

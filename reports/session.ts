@@ -1,11 +1,11 @@
-import type { CampaignResult, LinesWithReason } from '../engine/index.ts';
+import type { LinesWithReason, RunResult } from '../engine/index.ts';
 import { counted } from './text.ts';
 
 /** So many places are named for one reason, unless all are asked for. `report.json` always has all. */
 const PLACES_TOLD = 12;
 
 /** How much of a recorded session was read and judged, and where and why the rest was not. Nothing for other targets. */
-export function sessionLines({ session }: Pick<CampaignResult, 'session'>, tellsAll = false): readonly string[] {
+export function sessionLines({ session }: Pick<RunResult, 'session'>, tellsAll = false): readonly string[] {
   if (session === undefined) return [];
   const told = (what: string, groups: readonly LinesWithReason[]): readonly string[] =>
     groups.map(({ reason, lines }) => `${what}, ${placesText(lines, tellsAll)}: ${reason}`);
@@ -20,7 +20,7 @@ export function sessionLines({ session }: Pick<CampaignResult, 'session'>, tells
 const explainHint = 'To learn why the cluster is stuck, give the same file to `tabletproof explain`.';
 
 /** What a session can say of the properties that have not failed. */
-export function sessionOutcome({ properties, verdict }: CampaignResult): readonly string[] {
+export function sessionOutcome({ properties, verdict }: RunResult): readonly string[] {
   const passed = properties.filter((property) => property.verdict === 'pass').map(({ id }) => id);
   return [
     ...(passed.length === 0 ? [] : [`no violation of ${passed.join(', ')}`]),

@@ -1,12 +1,9 @@
-import type { CampaignResult, SituationResult } from '../engine/index.ts';
+import type { RunResult, SituationResult } from '../engine/index.ts';
 import { type Block, foldedBlocks, section, tableBlock } from './document/blocks.ts';
 import { counted } from './text.ts';
 
 /** How many situations of the plan and how many combinations a run has reached; nothing for a target that has neither. */
-export function reachedText({
-  situations = [],
-  reach,
-}: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
+export function reachedText({ situations = [], reach }: Pick<RunResult, 'situations' | 'reach'>): readonly string[] {
   if (situations.length === 0) return reach === undefined ? [] : [`covered ${shareText(reach)}`];
   const reached = situations.filter(({ reason }) => reason === undefined).length;
   const part = reached === situations.length ? 'all' : `only ${reached} of`;
@@ -16,10 +13,7 @@ export function reachedText({
 }
 
 /** Which core promises were put to the test on a running cluster and why the others were not, and which combinations were met. */
-export function situationLines({
-  situations = [],
-  reach,
-}: Pick<CampaignResult, 'situations' | 'reach'>): readonly string[] {
+export function situationLines({ situations = [], reach }: Pick<RunResult, 'situations' | 'reach'>): readonly string[] {
   const combinations = reach === undefined ? [] : [reachLine(reach)];
   if (situations.length === 0) return combinations;
   const reached = situations.filter(({ reason }) => reason === undefined);
@@ -32,7 +26,7 @@ export function situationLines({
   ];
 }
 
-type Reach = NonNullable<CampaignResult['reach']>;
+type Reach = NonNullable<RunResult['reach']>;
 
 /** So many of the combinations that were not met are named. The file `report.json` has all. */
 const MOST_NAMED = 12;
@@ -49,7 +43,7 @@ function reachLine(reach: Reach): string {
 }
 
 /** The same, with a row for each situation. */
-export function situationSection(result: Pick<CampaignResult, 'situations' | 'reach'>): Block {
+export function situationSection(result: Pick<RunResult, 'situations' | 'reach'>): Block {
   const rows = (result.situations ?? []).map(({ subject, situation, properties, reason }) => [
     subject,
     situation,

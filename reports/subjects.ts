@@ -1,9 +1,9 @@
-import { type CampaignResult, type SubjectResult, subjectResults } from '../engine/index.ts';
+import { type RunResult, type SubjectResult, subjectResults } from '../engine/index.ts';
 import { type Block, tableSection } from './document/blocks.ts';
 import { subjectTitle } from './outline/subjectTitle.ts';
 import { plain } from './text.ts';
 
-type Judged = Pick<CampaignResult, 'properties' | 'goals'>;
+type Judged = Pick<RunResult, 'properties' | 'goals' | 'scopes'>;
 
 /** So many failed properties are named in the line of a subject. */
 const MOST_NAMED = 3;
@@ -22,8 +22,14 @@ function wouldCatchText({ verdict, wouldCatch }: SubjectResult): string {
   return verdict === 'not checked' ? '' : plain(wouldCatch?.join('; ') ?? 'nothing ruled out');
 }
 
+/** Only the fixed scenarios of the model say which bugs they would expose. */
+function namesBugs({ scopes }: Judged): boolean {
+  return scopes === undefined;
+}
+
 /** One line for each subject of the run that has not failed, with the bugs that the run would have caught. */
 export function wouldCatchLines(result: Judged): readonly string[] {
+  if (!namesBugs(result)) return [];
   const told = subjectResults(result).filter(({ verdict }) => verdict !== 'not checked' && verdict !== 'fail');
   const lines = told.map((each) => `${each.subject.padEnd(10)} ${wouldCatchText(each)}`);
   return lines.length === 0 ? [] : ['this run would have caught:', ...lines];
@@ -52,7 +58,11 @@ export function subjectSection(result: Judged): Block {
     subjectTitle(each.subject, result),
     each.verdict,
     subjectExtent(each),
-    wouldCatchText(each),
+    ...(namesBugs(result) ? [wouldCatchText(each)] : []),
   ]);
-  return tableSection('Subjects', ['subject', 'about', 'verdict', 'coverage', 'would have caught'], rows);
+  return tableSection(
+    'Subjects',
+    ['subject', 'about', 'verdict', 'coverage', ...(namesBugs(result) ? ['would have caught'] : [])],
+    rows,
+  );
 }

@@ -1,7 +1,7 @@
 import {
-  type CampaignResult,
   gateVerdict,
   type PropertyResult,
+  type RunResult,
   situationsLacking,
   subjectResults,
   unconfirmedIn,
@@ -9,7 +9,6 @@ import {
 import { grouped } from '../model/util/lists.ts';
 import { isCycle } from '../properties/incidents.ts';
 import { verdicts } from '../properties/questions/index.ts';
-import type { Findings } from './findings.ts';
 import { disagreementFolder } from './stepped/disagreements.ts';
 import { counted } from './text.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
@@ -22,13 +21,16 @@ const besideBaseline = {
 };
 
 /** The verdict in words. A target that shares its bugs with a baseline is never said to conform. */
-export function verdictText(result: Pick<CampaignResult, 'verdict' | 'baseline'>): string {
+export function verdictText(result: Pick<RunResult, 'verdict' | 'baseline'>): string {
   return result.baseline === undefined ? result.verdict : besideBaseline[gateVerdict(result)];
 }
 
 /** Whether a run has checked too few properties for a verdict on any whole subject, as a run with `--property` has. */
-export function isPartial(result: Pick<CampaignResult, 'properties'>): boolean {
-  return subjectResults(result).every(({ verdict }) => verdict === 'unknown' || verdict === 'not checked');
+export function isPartial(result: Pick<RunResult, 'properties' | 'scopes'>): boolean {
+  const isSelection = result.scopes?.some(({ notSelected = [] }) => notSelected.length > 0) ?? true;
+  return (
+    isSelection && subjectResults(result).every(({ verdict }) => verdict === 'unknown' || verdict === 'not checked')
+  );
 }
 
 /**
@@ -36,7 +38,7 @@ export function isPartial(result: Pick<CampaignResult, 'properties'>): boolean {
  * `conforms with 2 known deviations: 39 pass, 2 known`.
  */
 export function verdictLine(
-  result: Pick<CampaignResult, 'verdict' | 'properties' | 'deviations' | 'setAside' | 'baseline'>,
+  result: Pick<RunResult, 'verdict' | 'properties' | 'deviations' | 'setAside' | 'baseline'>,
 ): string {
   const { verdict, properties, deviations } = result;
   if (result.baseline !== undefined) return `${verdictText(result)}: ${tally(properties)}`;
@@ -64,13 +66,18 @@ export function toldVerdict({ id, verdict, tolerated, notes, unconfirmed }: Prop
   return verdict === 'fail' ? 'known' : 'not checked';
 }
 
+/** Whether a property has neither passed nor failed, and nothing excuses that. */
+export function isOpen({ verdict, tolerated }: PropertyResult): boolean {
+  return (verdict === 'unknown' || verdict === 'vacuous') && !tolerated;
+}
+
 /** The name of a target, so that nobody takes the reference for a system of their own. */
 export function targetText(target: string): string {
   return target === 'memory' ? 'memory, the built-in reference' : target;
 }
 
 /** Who has judged what, and on which day in UTC, for example `2026-01-31: tabletproof 1.2.0 checked my scheduler`. */
-export function issueLine({ result, date }: Pick<Findings, 'result' | 'date'>): string {
+export function issueLine({ result, date }: { readonly result: RunResult; readonly date?: Date }): string {
   const day = date === undefined ? '' : `${date.toISOString().slice(0, 'YYYY-MM-DD'.length)}: `;
   const against = result.baseline === undefined ? '' : ` against the baseline ${result.baseline.target}`;
   return `${day}tabletproof ${result.checkedBy ?? version} checked ${targetText(result.target)}${against}`;
@@ -82,7 +89,7 @@ export function effortLine({
   seed,
   runs,
   commands,
-}: Pick<CampaignResult, 'profile' | 'seed' | 'runs' | 'commands'>): string {
+}: Pick<RunResult, 'profile' | 'seed' | 'runs' | 'commands'>): string {
   // `runs` counts only the random scenarios, which come after the fixed ones.
   const effort =
     runs === 0 && commands > 0
@@ -106,7 +113,7 @@ function tally(properties: readonly PropertyResult[]): string {
 /** What went wrong with the run itself, and what it could not confirm, in sentences that may quote the target. */
 export function warningsOf(
   result: Pick<
-    CampaignResult,
+    RunResult,
     'verdict' | 'bailed' | 'interrupted' | 'deviations' | 'setAside' | 'situations' | 'baseline' | 'goals'
   >,
 ): readonly string[] {
@@ -134,7 +141,7 @@ export function warningsOf(
 }
 
 /** For each fixed scenario that neither the target nor its baseline gets through, the promises and the bugs that this hides. */
-function blockedLines({ goals = [] }: Pick<CampaignResult, 'goals'>): readonly string[] {
+function blockedLines({ goals = [] }: Pick<RunResult, 'goals'>): readonly string[] {
   const blocked = goals.filter(({ missedByBaseline }) => missedByBaseline);
   return [...grouped(blocked, ({ scenario }) => scenario)].map(([scenario, own]) => {
     const failed = own[0]?.missedByBaseline?.failed ?? [];

@@ -1,4 +1,4 @@
-import type { CampaignResult, Counterexample, FailureKind, Toleration } from '../engine/index.ts';
+import type { FailureKind, RunFinding, RunResult, Toleration } from '../engine/index.ts';
 import type { Subject } from '../properties/questions/index.ts';
 import { type Block, tableSection } from './document/blocks.ts';
 import { clip } from './text.ts';
@@ -14,7 +14,7 @@ export interface ToleratedFailure extends Toleration, FailureKind {
 const NAME_LENGTH = 200;
 
 /** The subject of a failure as a member of a report; none for the cluster as a whole. */
-export function reportedSubject({ subject }: Counterexample): { readonly subject?: ReportedSubject } {
+export function reportedSubject({ subject }: RunFinding): { readonly subject?: ReportedSubject } {
   const { tablets: _, ...named } = subject ?? {};
   const parts = Object.entries(named).map(([part, name]) => [part, clip(name, NAME_LENGTH)]);
   return parts.length === 0 ? {} : { subject: Object.fromEntries(parts) };
@@ -24,7 +24,7 @@ export function reportedSubject({ subject }: Counterexample): { readonly subject
 export function toleratedIn({
   counterexamples,
   setAside = [],
-}: Pick<CampaignResult, 'counterexamples' | 'setAside'>): readonly ToleratedFailure[] {
+}: Pick<RunResult, 'counterexamples' | 'setAside'>): readonly ToleratedFailure[] {
   return [...counterexamples, ...setAside].flatMap((each) => {
     const { property, kind, toleratedBy } = each;
     return toleratedBy === undefined ? [] : [{ property, kind, ...reportedSubject(each), ...toleratedBy }];
@@ -32,7 +32,7 @@ export function toleratedIn({
 }
 
 /** A departure from a convention is no failure, and stands among the notes. */
-export function toleratedSection(result: CampaignResult): Block {
+export function toleratedSection(result: RunResult): Block {
   const rows = toleratedIn(result)
     .filter(({ rule }) => rule !== 'convention')
     .map(({ property, kind, subject, rule, deviations }) => [

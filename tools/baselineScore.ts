@@ -1,5 +1,5 @@
 /**
- * Compares two ways of telling a new bug from the known ones: `npx tsx tools/baselineScore.ts [SCENARIOS]`.
+ * Compares two ways of telling a new bug from the known ones: `node tools/baselineScore.ts [SCENARIOS]`.
  *
  * It plants each mutant into the model of StarRocks' main branch, and checks the result twice: with that branch's list of known
  * deviations, and with the unchanged model as a baseline. It prints how many mutants each way reports. Both ways get the

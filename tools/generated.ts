@@ -6,7 +6,7 @@ import { renderFixedScenarios } from './renderFixedScenarios.ts';
 import { renderLayers } from './renderLayers.ts';
 import { renderMutants } from './renderMutants.ts';
 import { renderProfiles } from './renderProfiles.ts';
-import { renderProperties } from './renderProperties.ts';
+import { renderFrontendProperties, renderProperties } from './renderProperties.ts';
 import { renderRecognition, renderReleases } from './renderReleases.ts';
 import { renderViews } from './renderViews.ts';
 import { backendFixtureSchema } from './schemas/backendFixture.ts';
@@ -51,6 +51,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   { path: 'adapters/mutants/README.md', render: renderMutants },
   { path: 'docs/starrocks/profiles.md', render: renderProfiles },
   { path: 'docs/reference/properties.md', render: renderProperties },
+  { path: 'docs/starrocksManual/properties.md', render: renderFrontendProperties },
   { path: 'docs/starrocksManual/views.md', render: renderViews },
   {
     path: 'docs/examples/containers/starrocks.yaml',

@@ -202,7 +202,12 @@ describe('the folders of extensions', () => {
 
 // The linter looks at import statements and at import() with a plain string; nothing else may bring a module in.
 describe('no import goes round the linter', () => {
-  const sources = layers.flatMap((layer) => sourcesIn(layer)).filter((path) => path !== 'tools/layers.test.ts');
+  // The loader of simulated programs implements these forms, and its tests have programs as texts.
+  const isExempt = (path: string): boolean =>
+    /^tools\/layers\.test|simulator\/programs\/(modules\/|program\.ts)|processes\/simulated\/(testing\/|kernel\.test)/.test(
+      path,
+    );
+  const sources = layers.flatMap((layer) => sourcesIn(layer)).filter((path) => !isExempt(path));
 
   test('there is something to look at', () => expect(sources.length).toBeGreaterThan(100));
 
@@ -215,7 +220,8 @@ describe('no import goes round the linter', () => {
       /(?<!\.)\bimport\s*\(\s*(?!')/,
       ['fixtures/loadModule.ts', 'tools/examples.test.ts', 'tools/loading.test.ts', 'tools/mechanical/instrument.ts'],
     ],
-    ['require', /\brequire\s*\(/, []],
+    // The build writes that call into the text of a module.
+    ['require', /\brequire\s*\(/, ['tools/build/deferred.ts']],
   ])('%s', (_what, form, allowed) => {
     expect(sources.filter((path) => form.test(readFileSync(join(root, path), 'utf8')))).toEqual(allowed);
   });

@@ -23,7 +23,7 @@ import {
 import { type Network, tcp } from '../extensions/simulation/wire/network.ts';
 import { plainDisk } from '../model/plainCluster.ts';
 
-/** Records what a real frontend and the backends say to each other: `tsx tools/recordConversation.ts FOLDER FILE`. */
+/** Records what a real frontend and the backends say to each other: `node tools/recordConversation.ts FOLDER FILE`. */
 
 const [folder = '', file = ''] = process.argv.slice(2);
 if (Object.keys(networkInterfaces()).some((name) => name !== 'lo'))

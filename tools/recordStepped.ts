@@ -10,7 +10,7 @@ import { version } from '../reports/version.ts';
 
 /*
  * Records fixtures on a stepped frontend, as those in `fixtures/frontends/stepped` are.
- * Run: npx tsx tools/recordStepped.ts FOLDER_OF_THE_FRONTEND[?timings=default] FIXTURE RECORDING [FIXTURE RECORDING...]
+ * Run: node tools/recordStepped.ts FOLDER_OF_THE_FRONTEND[?timings=default] FIXTURE RECORDING [FIXTURE RECORDING...]
  */
 
 const [place = '', ...files] = process.argv.slice(2);

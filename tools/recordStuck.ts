@@ -16,7 +16,7 @@ import type { Command } from '../model/scenario.ts';
 
 /*
  * Brings a real frontend into stuck states, explains each, and follows the first remedy until nothing is wrong. The answers are kept in
- * `fixtures/operators/frontend`. Run: npx tsx tools/recordStuck.ts FOLDER_OF_THE_FRONTEND [CAUSE...]
+ * `fixtures/operators/frontend`. Run: node tools/recordStuck.ts FOLDER_OF_THE_FRONTEND [CAUSE...]
  */
 
 const partitions = ['p1'];

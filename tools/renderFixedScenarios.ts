@@ -17,9 +17,7 @@ A bug that needs more than the goal describes, such as a race or a tenth write, 
 
 const limits = `## Limits
 
-- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. A running StarRocks cluster gets no additional scenarios. It gets the other fixed scenarios, and [scripted scenarios](../../engine/realTime/README.md#scripted-scenarios) that allow for its unpredictable timing.
-- On a running cluster, the fixed scenarios need three backends, and **they crash all of those backends at once**. \`--without crashBackend\` prevents that, but the promises concerned then stay \`unknown\`.
-- If the kit starts two clusters, it runs the fixed scenarios on one of them, and begins the scripted scenarios on the other at the same time.
+- A scenario that the table marks as additional repeats a goal under harder conditions, and is left out if the target lacks one of its commands. On a running cluster, the scenarios [**crash all backends at once**](../starrocksManual/cluster.md#fixed-scenarios).
 - In real time, a scenario does not wait for an interval or timeout of your system that is longer than five minutes. With a \`--time\` of more than an hour, it waits up to a twelfth of that time. If an interval is too long, the kit names the setting that you should shorten.
 - If a known bug of the target keeps a scenario from reaching its goal, the promises that depend on that goal stay \`unknown\`.
 - A crash does only what your adapter does for it. If your adapter kills a process, the operating system still writes that process's data to disk, so the test cannot show a missing \`fsync\`.
@@ -29,14 +27,17 @@ const limits = `## Limits
 /** `docs/reference/fixedScenarios.md`: the goals of the fixed scenarios, and the bugs that they expose. */
 export function renderFixedScenarios(): string {
   const goals = [...new Set(fixedScenarios.flatMap(({ goals }) => goals))];
-  const rows = goals.map((goal) => [
-    goal.isOptional ? `${goal.situation} (optional)` : goal.situation,
-    goal.decides.join(', '),
-    goal.exposes.map(({ name, property }) => `${name} (${property})`).join('; '),
+  const scenarios = goals.map((goal) =>
     fixedScenarios
       .filter(({ goals }) => goals.includes(goal))
       .map(({ name, isAdditional }) => (isAdditional ? `${name} (additional)` : name))
       .join('; '),
+  );
+  const rows = goals.map((goal, nth) => [
+    goal.isOptional ? `${goal.situation} (optional)` : goal.situation,
+    goal.decides.join(', '),
+    goal.exposes.map(({ name, property }) => `${name} (${property})`).join('; '),
+    scenarios[nth] === scenarios[nth - 1] ? 'likewise' : (scenarios[nth] ?? ''),
   ]);
   return page(
     'Fixed scenarios',

@@ -37,7 +37,7 @@ const inMemory = ban(
  */
 export const folderOrders = {
   extensions: ['host', 'server', 'simulation', 'cluster', 'systems', 'compare', 'operators', 'explore'],
-  'extensions/host': ['processes', 'containers', 'network', 'disks', 'fileSystem'],
+  'extensions/host': ['processes', 'containers', 'network', 'disks', 'fileSystem', 'simulatedDisk'],
   'extensions/systems': [
     'history',
     'scenarios',
@@ -61,6 +61,7 @@ export const folderOrders = {
     'faults',
     'procedures',
     'checks',
+    'generator',
   ],
 } as const;
 

@@ -39,18 +39,25 @@ export function renderProperties(): string {
     '## In your own code',
     'The kit checks this property on every `module:` and `stdio:` target, whatever you select. A report lists it only when it fails.',
     markdownTable(head.slice(0, -1), [row(noBreakdown).slice(0, -1)]),
-    '## Inside a simulated frontend',
-    'These properties do not depend on the reference model. The kit checks them whatever suite you choose, but only on a simulated StarRocks frontend.',
-    markdownTable(
-      head.slice(0, -1),
-      incidentProperties.map((each) => row(each).slice(0, -1)),
-    ),
+    'A StarRocks frontend has [further properties](../starrocksManual/properties.md).',
     ...coverageSection(),
     '## Not checked',
     'These ids stand for properties that the kit checks on no target.',
     markdownTable(
       ['id', 'clauses', 'why not'],
       unchecked.map(({ id, clauses: own, reason }) => [id, own.join(', ') || '-', markdown(reason)]),
+    ),
+  );
+}
+
+/** `docs/starrocksManual/properties.md`. */
+export function renderFrontendProperties(): string {
+  return page(
+    'Properties inside a simulated frontend',
+    'Unlike [the others](../reference/properties.md), these properties do not depend on the reference model. The kit checks them whatever suite you choose, but only on a simulated StarRocks frontend.',
+    markdownTable(
+      ['property', 'promise'],
+      incidentProperties.map((each) => row(each).slice(0, -1)),
     ),
   );
 }

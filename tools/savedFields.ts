@@ -1,4 +1,4 @@
-/** Writes the names of the fields that some builds of the frontend save: `npx tsx tools/savedFields.ts FOLDER...`. */
+/** Writes the names of the fields that some builds of the frontend save: `node tools/savedFields.ts FOLDER...`. */
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

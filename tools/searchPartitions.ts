@@ -13,7 +13,7 @@ import { sample } from '../properties/fastCheck.ts';
 
 /*
  * Plays random partitions and elections on a real cluster with three frontends. Each scenario is saved for `replay` before it runs.
- * Run: npx tsx tools/searchPartitions.ts FOLDER SEED SCENARIOS
+ * Run: node tools/searchPartitions.ts FOLDER SEED SCENARIOS
  */
 
 const topology = plainCluster(4);

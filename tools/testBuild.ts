@@ -6,7 +6,7 @@ import { build as bundle } from 'rolldown';
 import type { TestProject } from 'vitest/node';
 import { builtReference } from '../cli/targets/testing/builtReference.ts';
 import { writeFileAtomically } from '../fixtures/files.ts';
-import { build } from './build.js';
+import { build } from './build/build.ts';
 import { builtPathOf } from './testOnBuild.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -60,13 +60,13 @@ export function ownFramesOf(stack: string | undefined): readonly string[] {
   return first < 0 ? [] : named.slice(first, end < 0 ? undefined : end).map(withRelativePath);
 }
 
-/** Built-in functions such as `Array.map` have no file. */
+/** Built-in functions such as `Array.map` have no file. The simulator stands for Node.js. */
 function isOfNode(frame: string): boolean {
+  if (/[\\/]adapters[\\/]simulator[\\/.]/.test(frame)) return true;
   return /\bnode:|<anonymous>(?::\d+:\d+)?\)?$|\(index \d+\)$/.test(frame);
 }
 
 function isOfKit(frame: string): boolean {
-  if (frame.includes('fake-timers')) return true;
   return callers.some((folder) => frame.includes(folder)) && !frame.includes('.test.');
 }
 

@@ -1,10 +1,10 @@
 /** Calls the user's code, and gives up on a call that does not return: at its own limit, or at the time limit of the run. */
 import { performance } from 'node:perf_hooks';
 import { TargetError } from '../adapter.ts';
-import { liftFakes, ownWork, progress, realNow, realSetTimeout } from '../realTime.ts';
+import { ownWork, progress, realNow, realSetTimeout } from '../realTime.ts';
 import { ownFramesOf, stacksOf, thrownBy, unanswered } from './blame.ts';
 import { OpenWaits } from './openWaits.ts';
-import { beat, isEndingCode, startWatchdog, TICK_MS } from './watchdog.ts';
+import { beat, type Overdue, startWatchdog, TICK_MS } from './watchdog.ts';
 
 const VARIABLE = 'TABLETPROOF_ANSWER_TIMEOUT_MS';
 
@@ -45,7 +45,7 @@ interface Pending extends Allowance {
   since?: Moment;
   /** When a tick first saw that simulated clocks had fired so many timers. */
   quiet?: { readonly timers: number; readonly since: Moment };
-  /** Why the watchdog is ending it. */
+  /** Why the watchdog has ended it. The next tick gives up on it. */
   ending?: TargetError | undefined;
 }
 
@@ -54,17 +54,17 @@ let isTicking = false;
 
 /** The calls of one adapter. */
 export class Calls {
+  readonly isSimulated: boolean;
   #endMs = Number.POSITIVE_INFINITY;
   readonly #limitMs: number;
-  readonly #followsWaits: boolean;
   readonly #hung = new Set<string>();
   #slowestMs = 0;
   /** Ends the synchronous run that is under way. */
   #rejectRun: Pending['reject'] | undefined;
 
-  /** @param followsWaits false for a simulated clock, which knows better where a command waits. */
-  constructor(usualMs: number, followsWaits: boolean) {
-    this.#followsWaits = followsWaits;
+  /** @param isSimulated whether the code runs on a simulated clock, which knows better where a command waits. */
+  constructor(usualMs: number, isSimulated: boolean) {
+    this.isSimulated = isSimulated;
     const givenMs = Number(process.env[VARIABLE]);
     this.#limitMs = givenMs > 0 ? givenMs : usualMs;
   }
@@ -76,21 +76,23 @@ export class Calls {
 
   /** @throws TargetError when the code throws or does not return. */
   make<T>(name: string, call: () => T | Promise<T>, allowance?: Allowance): Promise<T> {
-    startWatchdog(interrupt, rejectEnded);
+    startWatchdog(interrupt);
     return new Promise((resolve, reject) => {
-      const waits = this.#followsWaits && this.#hung.has(name) ? new OpenWaits() : undefined;
+      const waits = !this.isSimulated && this.#hung.has(name) ? new OpenWaits() : undefined;
       const made: Pending = { calls: this, name, reject, waits, ...allowance };
       pending.add(made);
       beat(true);
       keepTicking();
       const answered = (value: T): void => {
+        // The rest of a system may still answer after a part of its code has been ended.
+        if (made.ending !== undefined) return;
         this.#noteAnswer(made);
         resolve(value);
       };
       // The code starts on a stack of its own, so that the watchdog can end it without ending its caller.
       Promise.resolve()
         .then(waits === undefined ? call : () => waits.follow(call))
-        .then(answered, (error: unknown) => giveUp(made, thrownBy(name, error)));
+        .then(answered, (error: unknown) => giveUp(made, made.ending ?? thrownBy(name, error)));
     });
   }
 
@@ -110,8 +112,7 @@ export class Calls {
 
   /** Does synchronous work on a stack of its own, so that the watchdog can end it in the middle of a `makeAtOnce`. */
   async around(run: () => void): Promise<void> {
-    startWatchdog(interrupt, rejectEnded);
-    // The watchdog's message does not keep the process alive.
+    startWatchdog(interrupt);
     keepTicking();
     try {
       await new Promise<void>((resolve, reject) => {
@@ -128,7 +129,7 @@ export class Calls {
 
   /** Gives up on all its calls that are under way. */
   abandon(error: TargetError): void {
-    for (const each of pending) if (each.calls === this) cutShort(each, error);
+    for (const each of pending) if (each.calls === this) giveUp(each, error);
   }
 
   /** Why a call is not waited for any longer; undefined while it is. */
@@ -181,29 +182,17 @@ function tick(): void {
   isTicking = false;
   if (pending.size > 0) keepTicking();
   beat(pending.size > 0);
-  if (isEndingCode()) return;
   for (const call of pending) {
-    const error = overdue(call);
-    if (error !== undefined) cutShort(call, error);
+    const error = call.ending ?? overdue(call);
+    if (error !== undefined) giveUp(call, error);
   }
 }
 
-function interrupt(stack: string | undefined): TargetError | undefined {
+function interrupt(stack: string | undefined): Overdue | undefined {
   if (ownWork.isUnderWay) return undefined;
-  for (const call of pending) call.ending = overdue(call, stack);
-  return [...pending].find(({ ending }) => ending !== undefined)?.ending;
-}
-
-function rejectEnded(): void {
-  // The code that was ended may have been that of no call.
-  liftFakes();
-  for (const call of pending) if (call.ending !== undefined) cutShort(call, call.ending);
-}
-
-/** Code that was ended, or still waits for real work, has not given the real clock back. Taking that away also stops a simulated one. */
-function cutShort(call: Pending, error: TargetError): void {
-  liftFakes();
-  giveUp(call, error);
+  for (const call of pending) call.ending ??= overdue(call, stack);
+  const ended = [...pending].find(({ ending }) => ending !== undefined);
+  return ended?.ending && { reason: ended.ending, isSimulated: ended.calls.isSimulated };
 }
 
 function giveUp(call: Pending, error: TargetError): void {

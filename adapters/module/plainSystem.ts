@@ -1,55 +1,22 @@
 import type { Profile } from '../../model/profile.ts';
-import type { Command, Outcome, Topology } from '../../model/scenario.ts';
-import type { Flaw } from '../../model/util/flaw.ts';
-import {
-  type AsyncAdapter,
-  type AsyncSession,
-  type Capability,
-  type LawCall,
-  type Observation,
-  TargetError,
-  type TargetFault,
-} from '../adapter.ts';
-import type { LawAnswer } from '../contract/laws.ts';
+import type { Command, Outcome } from '../../model/scenario.ts';
+import { type AsyncAdapter, type AsyncSession, type Observation, TargetError, type TargetFault } from '../adapter.ts';
 import { withSleep } from '../sleeping.ts';
 import { capabilitiesOf } from '../stdio/capabilities.ts';
 import { type Checks, createChecks } from '../stdio/checks.ts';
-import { type DeclaredConfig, declared } from '../stdio/declared.ts';
+import { declared } from '../stdio/declared.ts';
+import { asTableOutcome, asTables, isBareGroup } from '../stdio/group.ts';
 import { Observer } from '../stdio/observing.ts';
 import type { WireShown } from '../stdio/wireTypes.ts';
-import type { PlainObservation, PlainShown } from './plainRows.ts';
+import { misfit } from './misfit.ts';
+import { expectNoMisspeltKey } from './misspeltKeys.ts';
+import type { PlainCluster, PlainSystem } from './plainCluster.ts';
+import { type PlainGroupSystem, withGroupTable } from './plainGroup.ts';
+import type { PlainShown } from './plainRows.ts';
 import { Patience } from './simulated/patience.ts';
+import type { Opening } from './simulated/session.ts';
 
-/** A cluster of a {@link PlainSystem}. */
-export interface PlainCluster<Shown extends WireShown = PlainObservation> {
-  /** Carries out a command and says how it ended. `choices` matters only to a system with that capability. */
-  apply(command: Command, choices: readonly number[]): Outcome | Promise<Outcome>;
-  /** What a client sees now: plain rows, as `stdio-answer.schema.json` describes them. */
-  observe(): Shown | Promise<Shown>;
-  close?(): void | Promise<void>;
-}
-
-/**
- * A system that is called from TypeScript or JavaScript and shows itself in plain rows: those of replicated tablets, unless `Shown`
- * says otherwise.
- */
-export interface PlainSystem<Shown extends WireShown = PlainObservation, Answer = LawAnswer | undefined> {
-  /** As it is named in reports. */
-  readonly name: string;
-  readonly capabilities: readonly Capability[];
-  /** Its own intervals and limits, by the names that `config` has in the answer to `hello`. */
-  readonly config?: DeclaredConfig;
-  /** It obeys `isSkewed` of `createTable`. */
-  readonly takesSkew?: boolean;
-  /**
-   * The kit simulates the clock, the timers and `Math.random` of the system's code. It then carries out `advance` itself, sets `nowMs`,
-   * and lets commands overlap.
-   */
-  readonly fakeTimers?: boolean;
-  open(topology: Topology): PlainCluster<Shown> | Promise<PlainCluster<Shown>>;
-  /** Answers a pure decision; needed for the capability `laws`. */
-  law?(call: LawCall): Answer | Promise<Answer>;
-}
+export type { PlainCluster, PlainSystem };
 
 /**
  * An adapter for a system that shows itself in plain rows: which tablets were touched, which tasks have ended and what stayed the
@@ -57,10 +24,16 @@ export interface PlainSystem<Shown extends WireShown = PlainObservation, Answer 
  *
  * @param system the system.
  * @param profile what it promises.
- * @throws TargetError if `config` has an unknown item or a wrong value.
+ * @throws TargetError if a key is misspelt, or if `config` or `design` has an unknown item or a wrong value.
  */
-export function plainAdapter(system: PlainSystem<PlainShown>, profile: Profile): AsyncAdapter {
-  return wireAdapter(system, profile);
+export function plainAdapter(system: PlainSystem<PlainShown> | PlainGroupSystem, profile: Profile): AsyncAdapter {
+  expectNoMisspeltKey(system);
+  if (!isGroupSystem(system)) return wireAdapter(system, profile);
+  return { ...wireAdapter(withGroupTable(system, createChecks()), profile), isBareGroup: true };
+}
+
+function isGroupSystem(system: PlainSystem<PlainShown> | PlainGroupSystem): system is PlainGroupSystem {
+  return isBareGroup(system, system.capabilities);
 }
 
 /** The same for rows and answers whose values no compiler has checked, such as those that are taken from the model's views. */
@@ -69,6 +42,7 @@ export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Pr
   const giveUp = (fault: TargetFault, message: string): TargetError => new TargetError(fault, message);
   const isSimulated = system.fakeTimers === true;
   const patience = new Patience();
+  const inForce = declared({ giveUp }, profile, system, system.name);
   return withSleep<AsyncAdapter>({
     mode: 'async',
     target: system.name,
@@ -78,10 +52,10 @@ export function wireAdapter(system: PlainSystem<WireShown, unknown>, profile: Pr
     ),
     followsTiming: isSimulated,
     ...(system.takesSkew === true && { takesSkew: true }),
-    ...(system.config && { inForce: declared({ giveUp }, profile, system.config, system.name) }),
-    open: async (topology, commands) =>
+    ...(inForce !== profile && { inForce }),
+    open: async (topology, commands = [], _batch, seed) =>
       isSimulated
-        ? simulatedSession(system, checks, patience, topology, commands)
+        ? simulatedSession(system, checks, patience, { topology, commands, seed })
         : sessionOf(await system.open(topology), checks),
     law: async (call) => system.law?.(call),
     close: async () => undefined,
@@ -97,12 +71,12 @@ function sessionOf(cluster: PlainCluster<WireShown>, checks: Checks): AsyncSessi
   };
 }
 
-/** The fake timers are loaded only for those who ask for them. */
+/** The simulator is loaded only for those who ask for them. */
 async function simulatedSession(
   system: PlainSystem<WireShown, unknown>,
   checks: Checks,
   patience: Patience,
-  ...opening: [topology: Topology, commands: readonly Command[] | undefined]
+  opening: Opening,
 ): Promise<AsyncSession> {
   const { openSimulated } = await import('./simulated/session.ts');
   return openSimulated(
@@ -112,13 +86,13 @@ async function simulatedSession(
       outcomeOf: (command, answer) => outcomeOf(checks, command, answer),
       observer: () => observerOf(checks),
     },
-    ...opening,
+    opening,
   );
 }
 
 function outcomeOf(checks: Checks, command: Command, outcome: Outcome): Outcome {
   const checked = checks.applied({ id: 1, outcome });
-  if ('value' in checked) return copyOfOutcome(checked.value.outcome);
+  if ('value' in checked) return copyOfOutcome(asTableOutcome(checked.value.outcome, undefined));
   throw misfit(`apply ${command.do}`, checked.flaw);
 }
 
@@ -128,7 +102,7 @@ function observerOf(checks: Checks): (observation: WireShown) => Observation {
   return (observation) => {
     const checked = checks.observed({ id: 1, observation });
     if ('flaw' in checked) throw misfit('observe', checked.flaw);
-    const shown = checked.value.observation;
+    const shown = asTables(checked.value.observation, undefined);
     // Of tablets the observer makes rows of its own.
     const taken = observer.take('sharedData' in shown ? copyOf(shown) : shown);
     if ('observation' in taken) return taken.observation;
@@ -146,11 +120,4 @@ function copyOfOutcome(outcome: Outcome): Outcome {
   if (outcome.kind === 'listed') return copyOf(outcome);
   if (outcome.kind !== 'answered') return { ...outcome };
   return { ...outcome, contents: outcome.contents.map((content) => ({ ...content, loads: [...content.loads] })) };
-}
-
-function misfit(name: string, { pointer, found, expected }: Flaw): TargetError {
-  return new TargetError(
-    'nonsense',
-    `the answer of ${name} has a wrong form at ${pointer}: ${found}. Expected ${expected}.`,
-  );
 }

@@ -31,10 +31,10 @@ export function endStrayChildren(): void {
 /** Ends a process that only stray handles keep alive, once its output has been written. */
 export function exitDespiteStrayHandles(
   code: number,
-  stdout: Pick<NodeJS.WriteStream, 'write'> = process.stdout,
+  flushOutput: (done: () => void) => void = (done) => process.stdout.write('', done),
 ): void {
   // The verdict is out, and a client that has lost its server must not change the exit code.
   process.on('uncaughtException', () => {});
-  const exit = () => stdout.write('', () => process.stderr.write('', () => endProcess(code)));
+  const exit = () => flushOutput(() => process.stderr.write('', () => endProcess(code)));
   setTimeout(exit, GRACE_MS).unref();
 }

@@ -34,6 +34,7 @@ function described({
   topology,
   takesAnyTopology,
   takesSkew,
+  isBareGroup,
   followsTiming,
   inForce,
   behaviour,
@@ -46,6 +47,7 @@ function described({
     ...(topology === undefined ? {} : { topology }),
     ...(takesAnyTopology === undefined ? {} : { takesAnyTopology }),
     ...(takesSkew === undefined ? {} : { takesSkew }),
+    ...(isBareGroup === undefined ? {} : { isBareGroup }),
     followsTiming: followsTiming === true,
     ...(inForce === undefined ? {} : { inForce }),
     ...(behaviour === undefined ? {} : { behaviour }),
@@ -75,7 +77,7 @@ function syncAdapter(adapter: SyncAdapter): SyncAdapter {
 /** A stepped system computes in a process of its own, for as long as a wait needs. */
 function callsOf({ capabilities, stepping, followsTiming }: Adapter): Calls {
   const limitMs = capabilities.has('virtualTime') && stepping === undefined ? limitsMs.virtual : limitsMs.real;
-  return new Calls(limitMs, followsTiming !== true);
+  return new Calls(limitMs, followsTiming === true);
 }
 
 async function guarded(run: () => void, calls: Calls): Promise<void> {
@@ -105,12 +107,14 @@ function asyncAdapter(adapter: AsyncAdapter): AsyncAdapter {
     mode: 'async',
     ...described(adapter),
     isInProcess: !isRealTime,
-    open: async (topology, commands) => {
+    open: async (topology, commands, _batch, seed) => {
       // The error may have been the end of the very work that a call waits for.
       const strays = new StrayErrors((error) => calls.abandon(error));
       try {
         // A system on a virtual clock may have servers to start, too.
-        const session = await calls.make('open', () => adapter.open(topology, commands), { extraMs: limitsMs.real });
+        const session = await calls.make('open', () => adapter.open(topology, commands, undefined, seed), {
+          extraMs: limitsMs.real,
+        });
         return asyncSession(session, { calls, strays, closer, isRealTime });
       } catch (error) {
         await strays.end();

@@ -3,6 +3,7 @@ import { cellMutants } from './cells.ts';
 import { restoreFileMutants } from './clusterSnapshotFile.ts';
 import { damageMutants } from './damage.ts';
 import { denseMutants } from './dense.ts';
+import { designMutants } from './designs.ts';
 import { editionMutants } from './edition.ts';
 import { healthMutants } from './health.ts';
 import { judgementMutants } from './judgement.ts';
@@ -66,6 +67,7 @@ export const mutants: readonly Mutant[] = [
   ...denseMutants,
   ...preparedLoadMutants,
   ...sizeMutants,
+  ...designMutants,
 ];
 
 /** The planted fault of that name, or undefined. */

@@ -26,7 +26,7 @@ export const healthMutants: readonly Mutant[] = [
   {
     name: 'more-than-n-is-healthy',
     clauses: ['R06', 'R11'],
-    expected: ['TH-2', 'SC-24'],
+    expected: ['TH-2', 'SC-24', 'LB-18'],
     story: 'At least N complete replicas are taken as healthy, so redundant ones stay for ever.',
     rules: withFault({
       diagnose: (facts, rules) => {

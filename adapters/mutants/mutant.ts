@@ -1,3 +1,4 @@
+import type { Departures } from '../../model/design.ts';
 import type { ProfileName } from '../../model/profile.ts';
 import type { Draft } from '../../model/replication/draft.ts';
 import type { Effects } from '../../model/replication/faultPoints/effects.ts';
@@ -20,6 +21,8 @@ export interface Mutant {
   readonly story: string;
   /** The profile in which it shows, when that is not every one. */
   readonly profile?: ProfileName;
+  /** The design that it declares, when that is not the one of StarRocks. */
+  readonly design?: Departures;
   /** Only dense scenarios reach it, so it is given those. */
   readonly isDense?: boolean;
   /** Where a real system had such a fault. */

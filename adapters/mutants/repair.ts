@@ -206,6 +206,13 @@ export const repairMutants: readonly Mutant[] = [
     rules: withFault({ reads: (bucket) => bucket !== 1 }),
   },
   {
+    name: 'query-returns-a-write-twice',
+    clauses: ['R02'],
+    expected: ['WQ-9'],
+    story: 'A query finds the rows of the newest write twice.',
+    rules: withFault({ loadsRead: (held) => [...held, ...held.slice(-1)] }),
+  },
+  {
     name: 'query-asks-for-next-version',
     clauses: ['R02', 'R12'],
     expected: ['DU-1'],

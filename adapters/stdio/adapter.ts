@@ -8,6 +8,7 @@ import { capabilitiesOf } from './capabilities.ts';
 import { createChecks } from './checks.ts';
 import { Conversation } from './conversation.ts';
 import { declared } from './declared.ts';
+import { Group, isBareGroup } from './group.ts';
 import { startProgram } from './program.ts';
 import { type Connection, ProgramSession } from './session.ts';
 import { PROTOCOL_VERSION } from './wireTypes.ts';
@@ -44,9 +45,11 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     return { program, conversation, hello: await conversation.ask('hello', request, timeoutMs).catch(unreachable) };
   };
   let current = await start();
-  const { name, capabilities, config, takesSkew } = current.hello;
-  const able = capabilitiesOf(capabilities);
-  const shared = { timeoutMs, able, confirmed: new Set<string>() };
+  const { name, capabilities, takesSkew } = current.hello;
+  const inForce = declared(current.program, profile, current.hello);
+  const groupOf = isBareGroup(inForce, capabilities) ? (topology: Topology) => new Group(inForce, topology) : undefined;
+  const able = capabilitiesOf(groupOf === undefined ? capabilities : [...capabilities, 'createTable']);
+  const shared = { timeoutMs, able, confirmed: new Set<string>(), groupOf };
   let endMs = Number.POSITIVE_INFINITY;
   // Its death is a finding, and shrinking that needs it again.
   const living = async (): Promise<Connection> => {
@@ -64,7 +67,8 @@ export async function connectProgram(argv: readonly string[], options: ProgramOp
     isSteered: true,
     followsTiming: false,
     ...(takesSkew === true && { takesSkew }),
-    ...(config === undefined ? {} : { inForce: declared(current.program, profile, config) }),
+    ...(groupOf !== undefined && { isBareGroup: true }),
+    ...(inForce !== profile && { inForce }),
     open: async (topology) => openSession(await living(), topology),
     law: async ({ law, args }) => {
       const { conversation } = await living();

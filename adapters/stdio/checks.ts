@@ -5,12 +5,12 @@ import { schemaCompiler } from '../documents/schemaCompiler.ts';
 import { firstFlaw } from '../documents/schemaErrors.ts';
 import { precompiled } from './precompiled.ts';
 import schema from './stdio-answer.schema.json' with { type: 'json' };
-import type { Answers, WireShown } from './wireTypes.ts';
+import type { Answers, WireAnyShown } from './wireTypes.ts';
 
 /** `passed` is an observation that had the right form and cannot have changed since. Its lists are not checked again. */
 type Check<Name extends keyof Answers> = (
   value: unknown,
-  passed?: WireShown,
+  passed?: WireAnyShown,
 ) => { readonly value: Answers[Name] } | { readonly flaw: Flaw };
 
 /** Judges whether what a program answered has the form that belongs to the request. */
@@ -21,7 +21,7 @@ export function createChecks(): Checks {
   let ajv: Ajv2020 | undefined;
   const checkOf = <Name extends keyof Answers>(name: Name): Check<Name> => {
     let validate: ValidateFunction | undefined;
-    const fits = (value: unknown, passed: WireShown | undefined): value is Answers[Name] => {
+    const fits = (value: unknown, passed: WireAnyShown | undefined): value is Answers[Name] => {
       const unchecked = passed === undefined ? value : withoutListsOf(passed, value);
       if (precompiled[name]?.(unchecked) === true) return true;
       // Every step is checked, so here inlining pays.
@@ -42,7 +42,7 @@ export function createChecks(): Checks {
 }
 
 /** The answer with empty lists in the place of those that are the same object as in `passed`. */
-function withoutListsOf(passed: WireShown, answer: unknown): unknown {
+function withoutListsOf(passed: WireAnyShown, answer: unknown): unknown {
   if (!isObject(answer) || !isObject(answer.observation)) return answer;
   const observation = { ...answer.observation };
   for (const [name, list] of Object.entries(passed)) {

@@ -5,7 +5,7 @@ import { parseJson } from '../documents/json.ts';
 import type { Checks } from './checks.ts';
 import { JsonReader } from './jsonReader.ts';
 import { type Program, strayLine } from './program.ts';
-import type { Answers, WireShown } from './wireTypes.ts';
+import type { Answers, WireAnyShown } from './wireTypes.ts';
 
 /** What is asked: the fields of `stdio-request.schema.json` but for the id. */
 export type Request = { readonly ask: string } & Readonly<Record<string, unknown>>;
@@ -73,7 +73,7 @@ export class Conversation {
    * @param passed an observation from earlier answers; what the answer repeats of it is not checked again.
    * @throws TargetError when it does not fit, or says that the request cannot be carried out.
    */
-  read<Form extends keyof Answers>(form: Form, { id, request, line }: Reply, passed?: WireShown): Answers[Form] {
+  read<Form extends keyof Answers>(form: Form, { id, request, line }: Reply, passed?: WireAnyShown): Answers[Form] {
     const value = this.#parse(line);
     if (isLogRecord(value)) throw this.#program.giveUp('nonsense', strayLine('has no field of an answer', line));
     const answered = isObject(value) ? value.id : undefined;

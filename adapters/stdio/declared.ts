@@ -1,3 +1,4 @@
+import type { Departures } from '../../model/design.ts';
 import type { Profile } from '../../model/profile.ts';
 import {
   type ConfigItem,
@@ -8,6 +9,7 @@ import {
   parsed,
   times,
 } from '../../model/replication/configItems.ts';
+import { designedAs, flawOfDesign } from './design.ts';
 import type { Program } from './program.ts';
 
 const positive = { least: 1 };
@@ -54,14 +56,22 @@ export type DeclaredConfig = {
   readonly [Name in NumberItemName | NumberNameOf<(typeof ownItems)[number]>]?: number;
 };
 
-/** The profile with the numbers that a program says it has. One that is not understood would lead to wrong verdicts. */
+/** What a system says of itself that the properties go by. */
+interface Declaration {
+  readonly config?: Readonly<Record<string, number>> | undefined;
+  readonly design?: Departures | undefined;
+}
+
+/** The profile with the numbers and the design that a program says it has. One that is not understood would lead to wrong verdicts. */
 export function declared(
   program: Pick<Program, 'giveUp'>,
   profile: Profile,
-  config: Readonly<Record<string, number>>,
+  { config = {}, design = {} }: Declaration,
   place = 'hello',
 ): Profile {
-  let inForce = profile;
+  const flaw = flawOfDesign(design);
+  if (flaw !== undefined) throw program.giveUp('nonsense', `the design of ${place} ${flaw}`);
+  let inForce = designedAs(profile, design);
   for (const [name, value] of Object.entries(config)) {
     const item = declarableItems.find((each) => each.name === name || each.alias === name);
     if (item?.number === undefined) {

@@ -1,21 +1,21 @@
 import { isObject } from '../../model/util/json.ts';
 import { show } from '../documents/schemaErrors.ts';
-import type { WireChanges, WireShown, WireTask } from './wireTypes.ts';
+import type { WireAnyShown, WireChanges, WireTask } from './wireTypes.ts';
 
 /** What a program has shown of one cluster: its last whole observation, with the changes that it has told since. */
 export class Picture {
-  #shown: WireShown | undefined;
+  #shown: WireAnyShown | undefined;
   /** A history need not repeat what an earlier one has told, so all of them count. They are only read when it comes to comparing. */
   readonly #histories = new Set<readonly WireTask[]>();
   readonly #ended = new Set<string>();
 
   /** Undefined until a whole observation has come. */
-  get shown(): WireShown | undefined {
+  get shown(): WireAnyShown | undefined {
     return this.#shown;
   }
 
   /** Takes a whole observation. */
-  replace(shown: WireShown): void {
+  replace(shown: WireAnyShown): void {
     this.#shown = shown;
     this.#histories.add(historyOf(shown));
   }
@@ -28,8 +28,8 @@ export class Picture {
   }
 
   /** Where a whole observation of the same moment says something else; undefined when nowhere. */
-  differenceFrom(whole: WireShown): string | undefined {
-    const comparable = (shown: WireShown | undefined) => ({ hints: [], load: {}, ...shown, history: [] });
+  differenceFrom(whole: WireAnyShown): string | undefined {
+    const comparable = (shown: WireAnyShown | undefined) => ({ hints: [], load: {}, ...shown, history: [] });
     return difference('', comparable(whole), comparable(this.#shown)) ?? this.#untold(historyOf(whole));
   }
 
@@ -41,7 +41,7 @@ export class Picture {
   }
 }
 
-function historyOf(shown: WireShown): readonly WireTask[] {
+function historyOf(shown: WireAnyShown): readonly WireTask[] {
   return 'history' in shown ? shown.history : [];
 }
 

@@ -1,11 +1,12 @@
 import type { Command, Outcome, Scenario, Topology } from '../../model/scenario.ts';
 import { type AsyncSession, type Capability, type Observation, UnreliableError } from '../adapter.ts';
 import type { Conversation, Reply } from './conversation.ts';
+import { asTableOutcome, asTables, type Group } from './group.ts';
 import { Observer } from './observing.ts';
 import { Picture } from './picture.ts';
 import type { Program } from './program.ts';
 import { seriesGate } from './series.ts';
-import type { WireChanges, WireShown } from './wireTypes.ts';
+import type { WireAnyShown, WireChanges, WireShown } from './wireTypes.ts';
 
 /** What the sessions of one program share. */
 export interface Connection {
@@ -15,6 +16,8 @@ export interface Connection {
   readonly able: ReadonlySet<Capability>;
   /** The findings for which a scenario was repeated with a comparison after every command. */
   readonly confirmed: Set<string>;
+  /** Makes the translation for a program that is a single replica group. */
+  readonly groupOf?: ((topology: Topology) => Group) | undefined;
 }
 
 interface Order {
@@ -31,6 +34,7 @@ export class ProgramSession implements AsyncSession {
   readonly #topology: Topology;
   readonly #observer = new Observer();
   readonly #applied: Order[] = [];
+  readonly #group: Group | undefined;
   #picture = new Picture();
   /** The picture came with the answer before, and was not looked at yet. */
   #isFresh = false;
@@ -46,6 +50,7 @@ export class ProgramSession implements AsyncSession {
   constructor(connection: Connection, topology: Topology) {
     this.#connection = connection;
     this.#topology = topology;
+    this.#group = topology.sharedData === undefined ? connection.groupOf?.(topology) : undefined;
   }
 
   async open(): Promise<void> {
@@ -56,10 +61,14 @@ export class ProgramSession implements AsyncSession {
   }
 
   foresee({ commands, choices }: Scenario): void {
+    // Which commands a group is sent is decided one by one.
+    if (this.#group !== undefined) return;
     this.#foreseen = commands.map((command, nth) => ({ command, choices: choices[nth] ?? [] }));
   }
 
   async apply(command: Command, choices: readonly number[]): Promise<Outcome> {
+    const own = this.#group?.ownAnswer(command);
+    if (own !== undefined) return own;
     const reply = (await this.#replyAhead()) ?? (await this.#send({ command, choices }));
     this.#applied.push({ command, choices });
     const { outcome, observation, changes } = this.#connection.conversation.read('applied', reply, this.#picture.shown);
@@ -67,11 +76,11 @@ export class ProgramSession implements AsyncSession {
     if (changes === undefined) this.#see(observation);
     else this.#seeChanges(changes, observation);
     if (this.#uncompared >= CHANGES_BETWEEN_COMPARISONS) await this.#compare();
-    return outcome;
+    return asTableOutcome(outcome, this.#group);
   }
 
   async observe(): Promise<Observation> {
-    const shown = await this.#shown();
+    const shown = asTables(await this.#shown(), this.#group);
     const taken = this.#observer.take(shown, this.#taken);
     this.#taken = shown;
     if ('observation' in taken) return taken.observation;
@@ -133,13 +142,13 @@ export class ProgramSession implements AsyncSession {
     return replies;
   }
 
-  #see(observation: WireShown | undefined): void {
+  #see(observation: WireAnyShown | undefined): void {
     this.#isFresh = observation !== undefined;
     this.#uncompared = 0;
     if (observation !== undefined) this.#picture.replace(observation);
   }
 
-  #seeChanges(changes: WireChanges, observation: WireShown | undefined): void {
+  #seeChanges(changes: WireChanges, observation: WireAnyShown | undefined): void {
     const { program, able } = this.#connection;
     const refusal = (why: string) => program.giveUp('nonsense', `the program answered apply with changes, ${why}`);
     if (observation !== undefined) throw refusal('and with an observation as well. Expected one of the two.');
@@ -150,7 +159,7 @@ export class ProgramSession implements AsyncSession {
     this.#uncompared += 1;
   }
 
-  async #shown(): Promise<WireShown> {
+  async #shown(): Promise<WireAnyShown> {
     const known = this.#isFresh ? this.#picture.shown : undefined;
     const shown = known ?? (await this.#askForWhole());
     if (known === undefined) this.#see(shown);
@@ -158,7 +167,7 @@ export class ProgramSession implements AsyncSession {
     return shown;
   }
 
-  async #askForWhole(): Promise<WireShown> {
+  async #askForWhole(): Promise<WireAnyShown> {
     const { conversation, timeoutMs } = this.#connection;
     await Promise.allSettled(this.#ahead);
     const reply = await conversation.send({ ask: 'observe' }, timeoutMs);

@@ -1,3 +1,4 @@
+import type { Departures } from '../../model/design.ts';
 import type { Medium, Outcome } from '../../model/scenario.ts';
 import type { HintRow, LoadRow, ReplicaStatusRow, SlotsRow, TaskRow } from '../../model/views/replication.ts';
 import type { BucketView, CatalogView, SharedDataView, SharedTableView } from '../../model/views/sharedData.ts';
@@ -90,8 +91,28 @@ export interface WireSharedDataObservation {
 /** Either kind of cluster. */
 export type WireShown = WireObservation | WireSharedDataObservation;
 
+/** A single replica group. */
+export interface WireGroup {
+  /** How many writes are committed. */
+  readonly writes: number;
+  /** Each member under its name in the topology, with the number of those writes that it has stored without a gap. */
+  readonly nodes: readonly { readonly name: string; readonly alive: boolean; readonly writes: number }[];
+}
+
+/** What a client sees of a system that is a single replica group. */
+export interface WireGroupObservation {
+  readonly nowMs: number;
+  readonly group: WireGroup;
+}
+
+/** All that a system may show. */
+export type WireAnyShown = WireShown | WireGroupObservation;
+
+/** How a command ended. A single replica group answers a query with the loads whose rows it has read. */
+export type WireOutcome = Outcome | { readonly kind: 'read'; readonly loads: readonly string[] };
+
 /** The fields of an observation that differ from the one before. */
-export type WireChanges = Partial<WireObservation & WireSharedDataObservation>;
+export type WireChanges = Partial<WireObservation & WireSharedDataObservation & WireGroupObservation>;
 
 /** What a program answers, by the definition of `stdio-answer.schema.json` that the answer must fit. */
 export interface Answers {
@@ -99,11 +120,16 @@ export interface Answers {
     readonly name: string;
     readonly capabilities: readonly Capability[];
     readonly takesSkew?: boolean;
+    readonly design?: Departures;
     readonly config?: Readonly<Record<string, number>>;
   };
-  readonly done: { readonly observation?: WireShown };
-  readonly applied: { readonly outcome: Outcome; readonly observation?: WireShown; readonly changes?: WireChanges };
-  readonly observed: { readonly observation: WireShown };
+  readonly done: { readonly observation?: WireAnyShown };
+  readonly applied: {
+    readonly outcome: WireOutcome;
+    readonly observation?: WireAnyShown;
+    readonly changes?: WireChanges;
+  };
+  readonly observed: { readonly observation: WireAnyShown };
   readonly decided: { readonly answer: unknown };
   readonly failed: { readonly error: string };
 }

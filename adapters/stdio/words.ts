@@ -34,14 +34,16 @@ const END_OF_WORD = /[\s;&|()<>]/;
 const DEEPEST = 50;
 
 class Lexer {
+  private readonly script: string;
+  private readonly hasEscapes: boolean;
   isSure = true;
   #at = 0;
   #depth = 0;
 
-  constructor(
-    private readonly script: string,
-    private readonly hasEscapes: boolean,
-  ) {}
+  constructor(script: string, hasEscapes: boolean) {
+    this.script = script;
+    this.hasEscapes = hasEscapes;
+  }
 
   /** Reads to the end of the script, or within a substitution to the bracket that closes it. */
   tokens(): readonly Token[] {

@@ -1,3 +1,5 @@
+import { type Designed, withDesign } from '../../model/design.ts';
+import { designVariants } from './designs.ts';
 import { editionVariants } from './edition.ts';
 import { operationVariants } from './operations.ts';
 import { outsideVariants } from './outside.ts';
@@ -16,4 +18,10 @@ export const soundVariants: readonly SoundVariant[] = [
   ...snapshotVariants,
   ...shownSnapshotVariants,
   ...editionVariants,
+  ...designVariants,
 ];
+
+/** The variants that are sound by a design. One that declares another is judged by other demands. */
+export function variantsUnder(designed: Designed): readonly SoundVariant[] {
+  return soundVariants.filter(({ design }) => withDesign(designed, design) === designed);
+}

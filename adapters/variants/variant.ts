@@ -1,3 +1,4 @@
+import { type Departures, withDesign } from '../../model/design.ts';
 import type { Profile } from '../../model/profile.ts';
 import { type Rules, referenceRules } from '../../model/replication/rules.ts';
 import { referenceSnapshotRules, type SnapshotRules } from '../../model/snapshot/rules.ts';
@@ -16,6 +17,8 @@ export interface SoundVariant {
   readonly profile?: Partial<Profile>;
   /** Numbers of its configuration that it tells the kit, and is judged by. Of `profile` the kit knows nothing. */
   readonly stated?: Partial<Profile>;
+  /** The design that it declares, and is judged by. */
+  readonly design?: Departures;
   readonly rules?: Partial<Rules>;
   readonly snapshotRules?: Partial<SnapshotRules>;
   /** Gives each cluster the way in which it shows what the reference shows. */
@@ -25,7 +28,8 @@ export interface SoundVariant {
 }
 
 /** The reference with all of these variations at once; of two that concern the same decision the last one counts. */
-export function variedAdapter(profile: Profile, variants: readonly SoundVariant[]): SyncAdapter {
+export function variedAdapter(given: Profile, variants: readonly SoundVariant[]): SyncAdapter {
+  const profile = variants.reduce((designed, { design }) => withDesign(designed, design), given);
   const stated = variants.map((variant) => variant.stated);
   const varied: Profile = Object.assign({ ...profile }, ...variants.map((variant) => variant.profile), ...stated);
   const rules: Rules = Object.assign({ ...referenceRules }, ...variants.map((variant) => variant.rules));

@@ -3,29 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolders } from '../../adapters/folders.ts';
-import { thisClone } from '../usage.ts';
 
 /** Where the kit's program is, in a project. */
 export const kit = join('node_modules', 'tabletproof', 'dist', 'cli', 'main.js');
-
-/** Drives a store by an interval on a faked clock, as users had to before the kit had a clock. */
-const withTimers = `
-import FakeTimers from '@sinonjs/fake-timers';
-
-function withTimers(store) {
-  const clock = FakeTimers.install({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
-  setInterval(() => store.tick(), 1000);
-  return {
-    async apply(command) {
-      const outcome = store.apply(command);
-      if (command.do === 'advance') await clock.tickAsync(command.seconds * 1000);
-      return outcome;
-    },
-    observe: () => store.observe(),
-    close: () => void clock.uninstall(),
-  };
-}
-`;
 
 /** The project has `conformance/quorum` as it is written, and `conformance/slots` with timers and a leak. */
 export function setUpProject(folder: string, installed: string, earlier: string): void {
@@ -33,7 +13,6 @@ export function setUpProject(folder: string, installed: string, earlier: string)
   makeFolders(join(packages, 'tabletproof'));
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }));
   for (const name of ['vitest', 'vite']) symlinkSync(join(installed, 'node_modules', name), join(packages, name));
-  symlinkSync(join(thisClone, 'node_modules', '@sinonjs'), join(packages, '@sinonjs'));
   // These are copied, since vitest would translate a linked package like the project's own code.
   for (const name of ['dist', 'package.json'])
     execFileSync('cp', ['-R', join(installed, name), join(packages, 'tabletproof', name)]);
@@ -44,13 +23,10 @@ export function setUpProject(folder: string, installed: string, earlier: string)
   plantLeak(join(folder, 'conformance', 'slots'));
 }
 
-/** The leak is the one that the starter suggests. A starter without timers of its own gets some. */
+/** The leak is the one that the starter suggests. */
 function plantLeak(folder: string): void {
   const store = join(folder, 'slots.ts');
   replaceIn(store, /\/\/ To see the test fail, change the next line to: (.*)\n.*/, '$1');
-  if (readFileSync(store, 'utf8').includes('fakeTimers')) return;
-  replaceIn(store, /(new Throttled\(topology\))([\s\S]*)/, `withTimers($1)$2${withTimers}`);
-  replaceIn(join(folder, 'scheduler.ts'), /for \(let left = .*this\.#tick\(\);([\s\S]*)#tick\(/, 'return done;$1tick(');
 }
 
 function replaceIn(file: string, pattern: RegExp, replacement: string): void {

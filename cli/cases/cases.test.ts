@@ -109,8 +109,14 @@ test("a target's text is only text, in files that pass their schemas", { tags: '
 
 test('a certificate says what has happened, and what is not promised', async () => {
   const scheme = variant({
-    goals: [{ situation: 'zero was stored', decides: ['TOY-1'], cases: [{ id: 'zero', name: 'zero', scenario: [0] }] }],
-    check: () => ({ failures: [], exercised: { 'TOY-1': 1 }, situations: ['zero was stored'] }),
+    goals: [
+      {
+        situation: { id: 'zero', text: 'zero was stored' },
+        decides: ['TOY-1'],
+        cases: [{ id: 'zero', name: 'zero', scenario: [0] }],
+      },
+    ],
+    check: () => ({ failures: [], exercised: { 'TOY-1': 1 }, situations: ['zero'] }),
     notChecked: [{ id: 'TOY-2', title: 'order is kept', reason: 'it is a set', subjects: ['clones'] }],
   });
   const { code, out } = await certify(`${scheme}:100`);

@@ -16,27 +16,31 @@ import { promisesText } from '../../reports/cases/figures.ts';
 import type { CaseKind, OpenCaseTarget, TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseRecord, caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
-import { casePlaces, writeCaseReport } from '../../reports/cases/view.ts';
+import { caseDocument, casePlaces } from '../../reports/cases/view.ts';
+import { writeDocument } from '../../reports/document/folder.ts';
 import { historyPlace, openReport } from '../../reports/folders/report.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { LONGEST_TEXT, plain } from '../../reports/text.ts';
 import type { BaselineOptions } from '../certifying/baseline.ts';
 import { type DeviationOptions, givenDeviations, listOptions } from '../certifying/deviations.ts';
+import { followSearch } from '../certifying/following.ts';
 import { type Context, print } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
+import { untilInterrupt } from '../interrupt.ts';
 import { expectOnly, UNLIMITED_RUNS } from '../options.ts';
 import { SearchProgress } from '../progress.ts';
+import { publishDocument } from '../publishing.ts';
 import { formatPlaces, type ReportingOptions, reportingOptions } from '../reporting.ts';
 import { shardPlaces } from '../sharding/files.ts';
 import { searchTime } from '../timeBudget.ts';
 import { datedList } from './deviations.ts';
 import { lastViolations, searchAfter } from './history.ts';
 import { type OldCases, oldCases } from './oldBugs.ts';
-import { followSearch, publishRecord } from './publish.ts';
 import { type Session, withSession } from './session.ts';
 import { writeCaseShard } from './shards.ts';
 import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from './targets.ts';
+import { watchCases } from './watching.ts';
 
 interface Options extends ReportingOptions, TargetChoices, DeviationOptions, BaselineOptions {
   readonly target: string;
@@ -95,6 +99,7 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
       purpose: 'search',
       out,
       hasList: listed !== undefined || options.writeDeviations !== undefined,
+      hasBaseline: baseline !== undefined,
       bail,
       endMs,
       shard,
@@ -107,7 +112,15 @@ export async function certifyCases(entry: CaseTargetEntry, command: Command, con
     const limits = limitsOf(opened, { runs, shrinkExecutions: options.shrink, timeLimitMs: options.time }, startMs);
     const given = { ...options, kind, opened, openedBaseline, old, limits };
     const record = await withChanges(await search(given, session, context), given, session, context);
-    const code = await publishRecord(kind, record, { ...options, oldBugs: old?.resultsOf(record) }, context);
+    const setting = {
+      out,
+      listed,
+      oldBugs: old?.resultsOf(record),
+      complete: !session.signal.aborted,
+      isPart: shard !== undefined,
+    };
+    const code = await publishDocument(caseDocument(caseReport(kind, record, setting)), options, context);
+    if (session.signal.aborted) return code;
     old?.store(record, opened);
     const settings = { ...choices, jobs: undefined, runs: limits.runs, shrink: options.shrink };
     if (shard) writeCaseShard(out, shard, settings, record, listed?.list, context);
@@ -132,6 +145,21 @@ export async function searchOn(kind: CaseKind, name: string, wishes: Wishes, ses
   return search({ ...given, limits: { ...limits, shrinkExecutions: 0 } }, session, context);
 }
 
+/** Opens a target and searches one shard of it as `certify` would, and prints nothing. */
+export async function searchShard(
+  kind: CaseKind,
+  name: string,
+  wishes: Wishes & Pick<Options, 'shard' | 'shrink'>,
+  session: Session,
+  context: Context,
+): Promise<CaseRecord> {
+  const { target, out, seed, shard, runs, shrink, choices } = wishes;
+  const opened = await session.open(name, { ...choices, purpose: 'search', out, seed, shard });
+  const limits = limitsOf(opened, { runs, shrinkExecutions: shrink }, performance.now());
+  const given = { target, out, seed, ...(shard && { shard }), format: 'table', quiet: true, kind, opened } as const;
+  return search({ ...given, limits }, session, context);
+}
+
 function baselineName({ baseline }: Options, entry: CaseTargetEntry): string | undefined {
   if (baseline === undefined) return undefined;
   if (caseTargetFor(baseline) !== entry) throw new UsageError(`--baseline must be like the target: ${entry.form}`);
@@ -148,7 +176,6 @@ function limitsOf({ defaults }: OpenCaseTarget, given: GivenLimits, startMs: num
 async function search(given: Search, session: Session, context: Context): Promise<CaseRecord> {
   const { kind, opened, openedBaseline: baseline, limits, seed, bail, shard, listed } = given;
   const recorded = (result: CaseResult): CaseRecord => caseRecord(kind, opened, result, given);
-  let latest: CaseResult = emptyResult();
   const warn = (line: string): void => void context.stderr.write(`${plain(line)}\n`);
   // A draft must list what the usual scenarios show.
   const remembers = given.history !== false && shard === undefined && given.writeDeviations === undefined;
@@ -156,24 +183,28 @@ async function search(given: Search, session: Session, context: Context): Promis
   const last = remembers ? lastViolations(kind, given.target, given.out, warn) : [];
   const earlier = [...last, ...(given.old?.cases ?? [])].filter(canRun);
   if (!last.every(canRun)) warn('not tried again: findings of the last run whose faults this one lacks');
-  const progress = new SearchProgress(context.stderr, given);
-  const follower = followSearch(kind, recorded, given, progress);
-  const searching = searchAfter(earlier, opened, {
-    ...limits,
-    ...{ seed, bail, shard, baseline, signal: session.signal },
-    isListed: listed && ((occurrence) => isListed(listed, occurrence)),
-    onStored: given.old?.onStored,
-    onCase: follower.begin,
-    onMeasured: follower.measured,
-    onProgress: (soFar, phase) => {
-      latest = soFar;
-      if (!session.signal.aborted) follower.update(soFar, phase);
+  const { signal } = session;
+  const interim = (soFar: CaseResult) =>
+    caseDocument(caseReport(kind, recorded(soFar), { out: given.out, listed, complete: false }));
+  const result = await followSearch(
+    { signal, options: given, startMs: performance.now(), interim },
+    context,
+    (follower) => {
+      const { begin, measured, update } = watchCases(kind, recorded, given.out, follower);
+      return follower.progress.during(() =>
+        searchAfter(earlier, opened, {
+          ...{ ...limits, seed, shard, baseline, signal },
+          // A draft must list all that fails, and a shard must not end for a finding that another has too.
+          bail: bail ?? (limits.bail && shard === undefined && given.writeDeviations === undefined),
+          isListed: listed && ((occurrence) => isListed(listed, occurrence)),
+          onStored: given.old?.onStored,
+          ...{ onCase: begin, onMeasured: measured, onProgress: update },
+        }),
+      );
     },
-  });
+  );
   const interrupted = { fault: 'unable', message: 'the run was interrupted' };
-  return progress
-    .during(() => session.untilInterrupt(searching.then(recorded), () => recorded({ ...latest, interrupted })))
-    .finally(follower.end);
+  return recorded({ ...(result ?? emptyResult()), ...(signal.aborted && { interrupted }) });
 }
 
 /** What is known before the run to leave properties without a verdict, or faults untried. */
@@ -203,9 +234,9 @@ async function withChanges(record: CaseRecord, given: Search, session: Session, 
   const request = { fileName: freeChangesName(target, out), onStep: (text: string) => progress.show(text) };
   const untried = { ...record, changes: await opened.changesAfter(record, { ...request, mayTry: false }) };
   if (bail || shard || baseline !== undefined || untried.changes.proposed.length === 0) return untried;
-  writeCaseReport(caseReport(kind, untried, { out, listed: given.listed, complete: true }));
+  writeDocument(caseDocument(caseReport(kind, untried, { out, listed: given.listed, complete: true })));
   const trying = opened.changesAfter(record, { ...request, mayTry: true }).then((changes) => ({ ...record, changes }));
-  return progress.during(() => session.untilInterrupt(trying, () => untried));
+  return progress.during(() => untilInterrupt(session.signal, trying, () => untried));
 }
 
 function list(target: OpenCaseTarget, { format }: Options, context: Context): number {

@@ -1,15 +1,13 @@
-/** `promote` and its tests, for a finding of a target with its own kind of case. */
+/** `promote`, for a finding of a target with its own kind of case. */
 import { dirname, parse } from 'node:path';
 import { parseJson } from '../../adapters/documents/json.ts';
 import { fixtureScheme } from '../../fixtures/caseFixture.ts';
 import { checkAs, readAs, readTextFile } from '../../fixtures/fileForm.ts';
 import { bytesOf } from '../../fixtures/input.ts';
-import type { ReplayResult } from '../../fixtures/replay.ts';
-import { replayCase } from '../../reports/cases/replay.ts';
 import { targetIn } from '../../reports/kept.ts';
 import { plain } from '../../reports/text.ts';
 import { UsageError } from '../errors.ts';
-import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from './targets.ts';
+import { caseTargetFor } from './targets.ts';
 
 /** A finding as `promote` keeps it. */
 export interface CaseRegression {
@@ -35,24 +33,5 @@ export async function caseRegression(file: string, chosen: string | undefined): 
     title: plain(found ? `${found.property}: ${found.kind}` : parse(file).name),
     target,
     fixture: readTextFile(file),
-  };
-}
-
-/** `replayOn` for such a target. Interrupts are left to the test runner. */
-export async function replayCaseOn(entry: CaseTargetEntry, path: string, target: string): Promise<ReplayResult> {
-  const { kind } = await entry.load();
-  const stored = readAs({ parse: parseJson, check: kind.fixture.check }, path);
-  const { signal } = new AbortController();
-  const opened = await kind.open(nameAfterScheme(target, entry), {
-    purpose: 'replay',
-    cases: [stored.scenario],
-    signal,
-  });
-  const replayed = await replayCase(kind, opened, stored).finally(() => opened.close?.());
-  const { verdict, failures, reason = failures[0]?.message } = replayed;
-  return {
-    verdict,
-    failures: failures.map((each) => ({ ...each, index: -1 })),
-    ...(reason !== undefined && { reason }),
   };
 }

@@ -1,63 +1,69 @@
-/** `replay` on a target with its own kind of case. */
-import type { Command } from 'commander';
+/** Replays files on a target with its own kind of case. */
+
 import { parseJson } from '../../adapters/documents/json.ts';
-import { fold, recordOf } from '../../engine/search/index.ts';
+import type { Failure } from '../../engine/search/index.ts';
 import { readAs } from '../../fixtures/fileForm.ts';
-import { type ReplayedCase, replayCase } from '../../reports/cases/replay.ts';
+import type { ReplayFailure, ReplayResult } from '../../fixtures/replay.ts';
+import { replayCase } from '../../reports/cases/replay.ts';
 import { caseTables } from '../../reports/cases/text.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
-import { plain } from '../../reports/text.ts';
-import { inert } from '../../reports/wrapping.ts';
-import { type Io, print } from '../context.ts';
-import { exitOf, exits } from '../exits.ts';
-import { expectOnly, type OutputOptions } from '../options.ts';
-import { SearchProgress } from '../progress.ts';
-import { withSession } from './session.ts';
+import { untilInterrupt } from '../interrupt.ts';
+import type { ProgressLine, Terminal } from '../progress.ts';
+import { inSession, type Session, withSession } from './session.ts';
 import { type CaseTargetEntry, nameAfterScheme } from './targets.ts';
 
-type Options = OutputOptions & { readonly target: string; readonly trace?: boolean };
-type ReplayedFile = Omit<ReplayedCase, 'description'> & { readonly path: string; readonly trace?: string };
+type ReplayedFile = ReplayResult & { readonly path: string; readonly trace?: string };
 
-/** Replays the files that the command names, and gives the exit code. */
-export async function replayCases(entry: CaseTargetEntry, command: Command, io: Io): Promise<number> {
-  expectOnly(command, ['target', 'format', 'trace', 'config'], entry.form);
-  const { target, format, trace } = command.opts<Options>();
+interface Options {
+  readonly target: string;
+  readonly trace?: boolean;
+  /** When absent, the files decide. */
+  readonly simulate?: boolean;
+}
+
+/** Gives undefined after Ctrl-C. A caller without a terminal handles interrupts itself. */
+export async function replayCases(
+  entry: CaseTargetEntry,
+  paths: readonly string[],
+  { target, trace, simulate }: Options,
+  { terminal, progress }: { readonly terminal?: Terminal; readonly progress?: ProgressLine },
+): Promise<readonly ReplayedFile[] | undefined> {
   const { kind } = await entry.load();
   const form = { parse: parseJson, check: kind.fixture.check };
-  const inputs = command.args.map((path) => ({ path, fixture: readAs(form, path) }));
-  return withSession(kind, async ({ open, signal, untilInterrupt }) => {
-    const cases = inputs.map(({ fixture }) => fixture.scenario);
-    const progress = new SearchProgress(io.stderr, { inPipe: { firstSeconds: 10, everySeconds: 15 } });
+  const inputs = paths.map((path) => ({ path, fixture: readAs(form, path) }));
+  const cases = inputs.map(({ fixture }) => fixture.scenario);
+
+  async function replayIn({ open, signal }: Session): Promise<readonly ReplayedFile[] | undefined> {
     let attempt = '';
-    const onStep = (text: string): void => progress.show(`${attempt}: ${text}`);
-    const opened = await progress.during(() =>
-      open(nameAfterScheme(target, entry), { purpose: 'replay', cases, onStep }),
-    );
-    const fixtures: ReplayedFile[] = [];
+    const onStep = (text: string): void => progress?.show(`${attempt}: ${text}`);
+    const opened = await open(nameAfterScheme(target, entry), { purpose: 'replay', cases, onStep, simulate });
+    const results: ReplayedFile[] = [];
     for (const { path, fixture } of inputs) {
       let attempts = 0;
       const onCase = (): void => {
         attempts += 1;
         attempt = `${path}, attempt ${attempts}`;
-        progress.show(attempt);
+        progress?.show(attempt);
       };
-      const replayed = await progress.during(() =>
-        untilInterrupt(replayCase(kind, opened, fixture, { signal, onCase }), () => undefined),
-      );
-      if (replayed === undefined) return exits.interrupted;
-      const { description, ...outcome } = replayed;
+      const replaying = replayCase(kind, opened, fixture, { signal, onCase });
+      const replayed = await untilInterrupt(signal, replaying, () => undefined);
+      if (replayed === undefined) return undefined;
+      const { verdict, failures, notes, reason = failures[0]?.message, description } = replayed;
       const tables = trace ? caseTables(description).map((table) => alignedTable(...table)) : [];
-      fixtures.push({ path, ...outcome, ...(trace && { trace: tables.join('\n\n') }) });
+      results.push({
+        path,
+        verdict,
+        failures: failures.map(withoutCommand),
+        notes: notes.map(withoutCommand),
+        ...(reason !== undefined && { reason }),
+        ...(trace && { trace: tables.join('\n\n') }),
+      });
     }
-    print(io, format, { target, fixtures }, () => inert(fixtures.map(fileText).join('\n')));
-    return exitOf(fold(fixtures.map((each, nth) => recordOf(`file ${nth}`, each))).verdict);
-  });
+    return results;
+  }
+  return terminal ? withSession(kind, replayIn) : inSession(kind, new AbortController().signal, replayIn);
 }
 
-function fileText({ verdict, path, reason, failures, notes, trace }: ReplayedFile): string {
-  const seen = [...failures, ...notes].flatMap(({ property, kind, message }) =>
-    `${property} (${kind}): ${message}`.split('\n'),
-  );
-  const lines = [...(reason === undefined ? [] : [reason]), ...seen].map((line) => `  ${plain(line)}`);
-  return [plain(`${verdict} ${path}`), ...(trace ? [trace] : []), ...lines].join('\n');
+function withoutCommand(failure: Failure): ReplayFailure {
+  return { ...failure, index: -1 };
 }

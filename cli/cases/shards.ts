@@ -1,4 +1,5 @@
 /** Shards of a search on a target with its own kind of case. */
+
 import { dirname } from 'node:path';
 import type { Command } from 'commander';
 import { parseJson } from '../../adapters/documents/json.ts';
@@ -8,21 +9,22 @@ import { deviationsFile } from '../../fixtures/deviations/read.ts';
 import { expectValue, type FileForm } from '../../fixtures/fileForm.ts';
 import { checkOf } from '../../fixtures/schemas.ts';
 import { anything, between, described, exactly, type Fitting, mapOf, record } from '../../model/util/schema.ts';
-import { historiesIn } from '../../reports/cases/histories.ts';
+import { type HistoryPlaces, historiesIn } from '../../reports/cases/histories.ts';
 import { type CaseRecord, caseRecordSchema } from '../../reports/cases/record.ts';
 import { withIds } from '../../reports/cases/releasedShards.ts';
-import { casePlaces } from '../../reports/cases/view.ts';
+import { caseReport } from '../../reports/cases/report.ts';
+import { caseDocument, casePlaces } from '../../reports/cases/view.ts';
 import { historyPlace, openReport } from '../../reports/folders/report.ts';
 import { version as kit } from '../../reports/version.ts';
 import { type DeviationOptions, listForParts, listOptions } from '../certifying/deviations.ts';
 import type { Io } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { expectOnly } from '../options.ts';
+import { type PublishOptions, publishDocument } from '../publishing.ts';
 import { formatPlaces, type ReportingOptions, reportingOptions } from '../reporting.ts';
 import { expectSameRun, type RunSettings, readShards, writeShard } from '../sharding/files.ts';
 import { datedList } from './deviations.ts';
-import { publishRecord } from './publish.ts';
-import { caseTargetFor } from './targets.ts';
+import { type CaseTargetEntry, caseTargetFor } from './targets.ts';
 
 /** The `kind` of their `shard.json`. */
 export const CASE_SHARD = 'tabletproof-case-shard';
@@ -67,23 +69,36 @@ export async function mergeCases(files: readonly string[], command: Command, io:
   const shards = readShards(files, caseShardFile, (path, file, first) =>
     expectSameRun(path, settingsOf(file), settingsOf(first)),
   );
-  const first = shards[0].content;
+  const first = withIds(shards[0].content);
   const entry = caseTargetFor(first.target);
   if (entry === undefined) throw new UsageError('the shards are of a kind of target that this kit does not have');
   expectOnly(command, [...reportingOptions, ...listOptions], entry.form);
   const { path, settings } = shards[0];
   const stored = settings.list === undefined ? undefined : expectValue(path, deviationsFile.check(settings.list));
   const list = listForParts(options, stored);
-  using _folder = openReport(options.out, [...casePlaces, ...formatPlaces(options, io), historyPlace]);
-  const result = mergeResults(shards.map(({ content }) => withIds(content.result)));
+  const result = mergeResults(shards.map(({ content }) => withIds(content).result));
   const histories = new Map(shards.flatMap(({ path, content }) => [...historiesIn(dirname(path), content.histories)]));
-  return await publishRecord(
-    (await entry.load()).kind,
-    { ...first, result, histories: [...histories.keys()] },
-    { ...options, listed: datedList(list, first.baseline, io) },
-    io,
-    histories,
-  );
+  return await publishMerged(entry, { record: { ...first, result }, histories, list }, options, io);
+}
+
+/** What the parts of a search have shown together, and the list by which that is judged. */
+interface Merged {
+  readonly record: CaseRecord;
+  readonly histories: HistoryPlaces;
+  readonly list: Deviations | undefined;
+}
+
+/** Writes the report of work that was done elsewhere, and gives the exit code. */
+export async function publishMerged(
+  entry: CaseTargetEntry,
+  { record, histories, list }: Merged,
+  options: PublishOptions,
+  io: Io,
+): Promise<number> {
+  using _folder = openReport(options.out, [...casePlaces, ...formatPlaces(options, io), historyPlace]);
+  const setting = { out: options.out, listed: datedList(list, record.baseline, io), complete: true };
+  const report = caseReport((await entry.load()).kind, { ...record, histories: [...histories.keys()] }, setting);
+  return await publishDocument(caseDocument(report, histories), options, io);
 }
 
 function settingsOf({ settings: { list, ...settings } }: CaseShard): RunSettings {

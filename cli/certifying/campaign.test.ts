@@ -17,9 +17,10 @@ function watch(isInterrupted: boolean) {
   const progress = new SearchProgress({ write: () => undefined });
   const [show, onFinding, onEnd] = [vi.spyOn(progress, 'show'), vi.fn(), vi.fn()];
   const options = testCampaign({ adapter: memoryAdapter(profiles['documented-3.4']), runs: UNLIMITED_RUNS, length: 1 });
+  const signal = isInterrupted ? AbortSignal.abort() : new AbortController().signal;
   void watchCampaign(options, {
-    ...{ progress, onFinding, findings: followFindings({}, progress) },
-    isInterrupted: () => isInterrupted,
+    follower: { progress, signal, track: vi.fn(), save: onFinding },
+    findings: followFindings({}, progress),
     judge: async ({ onCounterexample, onProgress }) => {
       onCounterexample?.(found);
       onProgress?.({ phase: 'scenarios', done: 0, of: UNLIMITED_RUNS, commands: 0, failures: 9 });

@@ -25,6 +25,7 @@ export const ofItsTarget: ReadonlySet<string> = new Set([
   'allowDestructive',
   'faults',
   'nemesis',
+  'simulate',
   'tune',
   'without',
   'deviations',

@@ -111,6 +111,12 @@ describe.each(kinds)('on $sound', { tags: 'long' }, ({ sound, faulty, options })
     expect([code, err]).toEqual([64, expect.stringContaining('belongs to another campaign: it has shrink 7, not 0')]);
   });
 
+  test('a shard that ends with 0 does not call its verdict unknown', async () => {
+    const words = ['certify', '--target', sound, ...options.split(' '), '--shard', '2/2', '--out', out];
+    const { code, out: screen } = await tabletproof(words);
+    expect([code, screen]).toEqual([0, expect.stringMatching(/^no violation in shard 2\/2/m)]);
+  });
+
   test('a shard that has checked nothing does not pass', async () => {
     expect(await certify(sound, '--shard', '9999/9999')).toBe(2);
   });

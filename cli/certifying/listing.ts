@@ -8,8 +8,8 @@ import { allProperties, canJudgeSessions, propertiesWithSafety } from '../../pro
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor } from '../../properties/prerequisites.ts';
 import { missingFor, type Property, type Suite } from '../../properties/questions/index.ts';
-import { isInSuites } from '../../properties/subjects.ts';
-import { byReason } from '../../reports/campaign/screen.ts';
+import { isCheckedIn } from '../../properties/selection.ts';
+import { byReason } from '../../reports/document/screen.ts';
 import { plain } from '../../reports/text.ts';
 import { wrapped } from '../../reports/wrapping.ts';
 import { type Io, print } from '../context.ts';
@@ -75,7 +75,7 @@ function foreseenLack({ capabilities }: Adapter, property: Property): Lack | und
 
 function whyNot(property: Property, { adapter, recording }: OpenTarget, suites: readonly Suite[]): string | undefined {
   const lack = recording?.form === 'session' ? lackOfSession(property) : lackOf(adapter, property);
-  if (property.check !== undefined || isInSuites(property, suites)) return lack;
+  if (property.check !== undefined || isCheckedIn(property, suites)) return lack;
   if (lack === undefined && propertiesWithSafety(suites).includes(property))
     return `the suite ${property.suite} was not chosen, but this is watched, and a failure counts`;
   const isPossible = drawableSuites([property.suite], adapter.capabilities).length > 0;

@@ -67,7 +67,13 @@ test('the last exceptions before a finding, the log and the remarks are in every
   const named = { target: 'memory', profile: profile.name };
   const division = { isPart: false, run: runCampaign, finish: () => undefined };
   const knowledge = knowledgeOf(undefined, target.adapter.capabilities, new Date());
-  const result = await judge(target, options, { division, knowledge, recorder: undefined, named, startMs: 0 }, io);
+  const follower = {
+    progress: new SearchProgress(stream),
+    signal: new AbortController().signal,
+    track: vi.fn(),
+    save: vi.fn(),
+  };
+  const result = await judge(target, options, { division, knowledge, recorder: undefined, follower, startMs: 0 }, io);
   expect(await publish({ result, named }, options, io)).toBe(1);
 
   const [json = '', md = '', page = ''] = ['json', 'md', 'html'].map((ending) =>

@@ -9,7 +9,7 @@ import { writeReport } from '../../reports/folder.ts';
 import { planted } from '../../reports/testing/planted.ts';
 import { wrappedCommand } from '../../reports/wrapping.ts';
 import { progressText } from '../progress.ts';
-import { colorsOf } from '../terminal.ts';
+import { paintFor } from '../terminal.ts';
 import { builtProgram } from '../testing/builtProgram.ts';
 import { tabletproof } from '../testing/judging.ts';
 
@@ -91,7 +91,9 @@ describe('the terminal', () => {
     [true, { FORCE_COLOR: '0' }, false],
   ])('on a terminal: %s, with %o, has colours: %s', (isTTY, env, isColored) => {
     const stream = { isTTY, write: () => true };
-    expect(colorsOf({ stdout: stream, stderr: stream, env }).isColorSupported).toBe(isColored);
+    expect(paintFor({ stdout: stream, stderr: stream, env })('red', 'a')).toBe(
+      isColored ? '\u001b[31ma\u001b[39m' : 'a',
+    );
   });
 
   test('breaks a command so that a shell reads the same words', () => {

@@ -1,4 +1,4 @@
-import { onRealClock } from '../../adapters/realTime.ts';
+import { asOwnWork } from '../../adapters/realTime.ts';
 
 /** Until it has taken so long in all, the work is never put off. */
 const CHEAP_MS = 500;
@@ -41,7 +41,7 @@ export function throttled<T>(work: (value: T) => void): Throttled<T> {
   const call = (value: T): void => {
     const leftMs = notBeforeMs - performance.now();
     if (leftMs <= 0) run(value);
-    else waiting = { value, timer: waiting?.timer ?? setTimeout(onRealClock, leftMs, flush) };
+    else waiting = { value, timer: waiting?.timer ?? setTimeout(asOwnWork, leftMs, flush) };
   };
   return { call, flush, cancel };
 }

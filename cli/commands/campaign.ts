@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
-import { drawableSuites, findingKey, jobsOf, unshrunk } from '../../engine/index.ts';
+import { drawableSuites, findingKey, jobsOf, suitesForTarget, unshrunk } from '../../engine/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { counted, plain } from '../../reports/text.ts';
+import { withSimulate } from '../cases/simulate.ts';
+import { caseTargetFor } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type DeviationOptions, givenDeviations, promisedBy } from '../certifying/deviations.ts';
 import { type Context, print } from '../context.ts';
@@ -36,6 +38,8 @@ import { profileValue } from '../values.ts';
 
 type Action<Options> = (store: CampaignStore, options: Options, context: Context, command: Command) => Promise<void>;
 
+const ofCases = async () => await import('../fleet/cases.ts');
+
 /** `campaign submit | work | status | report | remove`: a campaign that any number of workers take from a queue. */
 export function defineCampaign(command: Command, context: Context): void {
   const define = <Options>(name: string, description: string, action: Action<Options>): Command =>
@@ -51,7 +55,7 @@ export function defineCampaign(command: Command, context: Context): void {
       );
   const withAnyTarget = (each: Command): Command => withConfiguredTarget(withCustomProperties(withTarget(each)));
   const submitting = define('submit', 'put the runs of a campaign into the queue', submit);
-  withDrawing(withProfile(withAnyTarget(submitting))).option(
+  withDrawing(withProfile(withSimulate(withAnyTarget(submitting)))).option(
     '--deviations <file>',
     'known deviations to tolerate, as for certify',
   );
@@ -87,13 +91,15 @@ type SubmitOptions = TargetOptions &
 
 const submit: Action<SubmitOptions> = async (store, given, context, command) => {
   if (given.runs > MOST_RUNS) throw new UsageError(`a queued campaign can have at most ${MOST_RUNS} runs`);
+  if (caseTargetFor(given.target)) return (await ofCases()).submit(store, command, context);
   const custom = await loadCustomProperties(given);
   const deviations = givenDeviations(given, given.profile.name);
   const options = promisedBy(deviations, given, command.getOptionValueSource('profile') !== 'default');
   const target = await opened(options, options.profile, context, (each) => expectDivisible('a queue', each));
   await target.close();
   const isChosen = command.getOptionValueSource('suite') !== 'default';
-  const suite = isChosen ? options.suite : drawableSuites(options.suite, target.adapter.capabilities);
+  const wanted = suitesForTarget(target.adapter, options.suite, isChosen);
+  const suite = isChosen ? wanted : drawableSuites(wanted, target.adapter.capabilities);
   const manifest = manifestOf(parseTarget(options.target, context.env).name, target, { ...options, suite, custom });
   await store.create({ ...manifest, terms: termsOf(options, deviations) });
   await withQueue(store, (queue) => queueJobs(queue, jobsOf(campaignOf(manifest)).count));
@@ -101,6 +107,7 @@ const submit: Action<SubmitOptions> = async (store, given, context, command) => 
 };
 
 const work: Action<TargetOptions & CustomOptions> = async (store, options, context, command) => {
+  if (await store.hasPlan()) return (await ofCases()).work(store, options.target, context);
   const manifest = await store.manifest();
   const target = command.getOptionValueSource('target') === 'default' ? builtIn(manifest.target) : options.target;
   const { name } = parseTarget(target, context.env);
@@ -121,6 +128,7 @@ function builtIn(target: string): string {
 }
 
 const status: Action<OutputOptions> = async (store, { format }, context) => {
+  if (await store.hasPlan()) return (await ofCases()).status(store, { format }, context);
   const { manifest, totals, isFinished, waiting } = await resultsOf(store);
   const { runs, commands } = totals;
   const findings = totals.counterexamples.map(({ property, kind, message }) => ({ property, kind, message }));
@@ -136,6 +144,7 @@ const status: Action<OutputOptions> = async (store, { format }, context) => {
 };
 
 const report: Action<VerdictOptions> = async (store, options, context) => {
+  if (await store.hasPlan()) return context.exitWith(await (await ofCases()).report(store, options, context));
   const { manifest, totals, isFinished } = await resultsOf(store);
   const message = `the campaign is not finished: ${totals.runs} of ${manifest.runs} runs are done`;
   if (!isFinished) totals.interrupted ??= { fault: 'unfinished', message };

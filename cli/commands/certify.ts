@@ -1,5 +1,11 @@
 import type { Command } from 'commander';
-import { type CampaignResult, drawableSuites, isSharedDataSuite, releaseOf } from '../../engine/index.ts';
+import {
+  type CampaignResult,
+  drawableSuites,
+  isSharedDataSuite,
+  releaseOf,
+  suitesForTarget,
+} from '../../engine/index.ts';
 import { inSuites } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { holdsHistories } from '../../reports/cases/histories.ts';
@@ -9,6 +15,7 @@ import type { NamedTarget } from '../../reports/namedTarget.ts';
 import { scenarioReader, writeOldBugs } from '../../reports/oldBugs/scenarios.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withScenario } from '../cases/scenarioOption.ts';
+import { withSimulate } from '../cases/simulate.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import { type BaselineOptions, givenOldBugs, openWithBaseline, withBaseline } from '../certifying/baseline.ts';
 import { withConfigFile } from '../certifying/configFile.ts';
@@ -22,18 +29,21 @@ import {
   withDeviations,
 } from '../certifying/deviations.ts';
 import { evidenceOf } from '../certifying/evidence.ts';
+import { followSearch } from '../certifying/following.ts';
 import { type JudgeOptions, judge, withRemarks } from '../certifying/judge.ts';
 import { type Listing, listingFor } from '../certifying/knownBugs.ts';
 import { forecastLines, printListing } from '../certifying/listing.ts';
 import { openCampaignReport, writesLogs } from '../certifying/openReport.ts';
-import { publish } from '../certifying/publish.ts';
+import { interimDocument, publish } from '../certifying/publish.ts';
 import { startRecorder } from '../certifying/recorder.ts';
 import { runsFor } from '../certifying/runs.ts';
 import type { Context } from '../context.ts';
 import { type CustomOptions, loadCustomProperties, withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
 import { exits } from '../exits.ts';
+import { interruptible } from '../interrupt.ts';
 import { withDrawing, withProfile, withTarget, withTime } from '../options.ts';
+import { publishDocument } from '../publishing.ts';
 import { type ReportingOptions, withReporting } from '../reporting.ts';
 import {
   expectInspectable,
@@ -41,6 +51,7 @@ import {
   narrowed,
   type SelectOptions,
   takesAnySuite,
+  uncheckedCustomLines,
   withSelection,
 } from '../selecting.ts';
 import { removeCheckpoint } from '../sharding/checkpoints.ts';
@@ -113,7 +124,7 @@ export function withCertifyOptions(command: Command): Command {
     .option('--bail', 'end the search at the first finding that is not a known deviation')
     .option('--no-history', 'do not try the findings of earlier runs first')
     .option('--no-fixed-bugs', 'on a frontend, do not replay the fixtures of fixed StarRocks bugs first');
-  return withReporting(withScenario(withNemesis(command)));
+  return withReporting(withScenario(withSimulate(withNemesis(command))));
 }
 
 async function certify(given: CertifyOptions, isGiven: (option: string) => boolean, context: Context): Promise<number> {
@@ -145,13 +156,14 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
     const target = await (given.baseline === undefined
       ? openTarget(spec, promised.profile, given.allowDestructive === true, wishes)
       : openWithBaseline(given.baseline, promised, wishes, context.env));
-    try {
+    const certifyOn = async (signal: AbortSignal): Promise<number> => {
       // What a stepped target has shown can be had again.
       const recorder = target.adapter.stepping === undefined ? listener : undefined;
       expectInspectable(given, target.adapter);
       const isChosen = isGiven('suite') || !takesAnySuite(given);
-      const suite = isChosen ? given.suite : possibleSuites(given.suite, target);
-      const left = leftOutOf(given.suite, suite, target);
+      const wanted = suitesForTarget(target.adapter, given.suite, isGiven('suite'));
+      const suite = isChosen ? wanted : possibleSuites(wanted, target);
+      const left = leftOutOf(wanted, suite, target);
       const { runs, ...fromList } =
         target.recording === undefined ? runsFor(given, target.adapter, isGiven) : { runs: given.runs };
       const options = { ...promised, suite, runs };
@@ -160,12 +172,24 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         printListing(target, options, given.format, context);
         return exits.conforms;
       }
+      uncheckedCustomLines(suite, options).forEach(note);
       if (!given.quiet) forecastLines(target, inSuites(judgedIn(suite, options), suite)).forEach(note);
       const named = namedTarget(spec, target, options);
-      const searched = { spec, target, recorder, named, startMs, oldBugs };
-      const { judged, division } = await withOtherFrontends(spec, target, options, context, async (others) =>
-        search({ ...searched, others }, await listingFor(target, listed, options), options, context),
+      const interim = (result: CampaignResult) => {
+        recorder?.flush();
+        return interimDocument({ result, named, recording: recorder?.path }, options.out);
+      };
+      let division: Division | undefined;
+      const judged = await followSearch({ signal, options, startMs, interim }, context, (follower) =>
+        withOtherFrontends(spec, target, options, context, async (others) => {
+          const searched = { spec, target, recorder, follower, startMs, oldBugs, others };
+          const ended = await search(searched, await listingFor(target, listed, options), options, context);
+          division = ended.division;
+          return ended.judged;
+        }),
       );
+      if (judged === undefined) return exits.interrupted;
+      if (signal.aborted) return await publishDocument(interim(judged), options, context);
       const result = { ...judged, ...left, ...fromList };
       const told = {
         custom: options.custom,
@@ -178,11 +202,11 @@ async function certify(given: CertifyOptions, isGiven: (option: string) => boole
         context,
       );
       if (given.oldBugs !== undefined) writeOldBugs(given.oldBugs, result);
-      division.finish();
+      division?.finish();
       return code;
-    } finally {
-      await target.close();
-    }
+    };
+    // After Ctrl-C the process ends as soon as this has, so it must leave nothing for later.
+    return await interruptible((signal) => certifyOn(signal).finally(() => target.close().finally(listener?.close)));
   } finally {
     listener?.close();
   }

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 const groups: Readonly<Record<string, string>> = {
   'If you implement the model (memory, module:, stdio:); also for StarRocks:':
     'profile clause without conventions custom-properties resume',
-  'If you run a store or backups (system: with a compose, job or driver file):': 'nemesis scenario',
+  'If you run a store or backups (system: with a compose, job or driver file):': 'simulate nemesis scenario',
   'If you work on StarRocks (frontend:, backend:, cluster:, mysql:, containers:):':
     'allow-destructive faults tune old-bugs no-fixed-bugs',
   'The report:': 'format out reporter verbose quiet',
@@ -23,6 +23,11 @@ export const faultsInHelp = {
   'rolling-restart': 'the nodes are shut down and started in turn',
   'first-start': 'a single server of a compose file is killed while it initialises',
   'crash-points': 'a crash at each file operation, and failed writes and syncs',
+  delay: 'with --simulate: packets arrive late',
+  reset: 'with --simulate: a connection is reset just before or after a request arrives',
+  'slow-disk': 'with --simulate: file operations take long',
+  'disk-error': 'with --simulate: writes and syncs fail',
+  clock: 'with --simulate: clocks jump or drift',
 };
 
 const afterOptions = `
@@ -30,12 +35,13 @@ Nodes of a store are always crashed and frozen. --nemesis chooses among these:
 ${Object.entries(faultsInHelp)
   .map(([name, what]) => `  ${name.padEnd(17)}${what}`)
   .join('\n')}
-Without it, a compose file gets all that it allows, and a driver those that it
-asks for. StarRocks has power and disk-full, and gets them only by name.
+Without it, a compose file and a simulation get all that they allow, and a driver
+those that it asks for. StarRocks gets power and disk-full only by name.
 
 Some targets have other defaults:
   system:    --runs 5 and --length 10 (sharded: 2 and 6, backups: 3 and 6),
-             --shrink 30, --time 15m
+             --shrink 30, --time 15m; with --simulate, at least --runs 30 and
+             as many as fit into 17 s on each core, --shrink 200, --bail
   backend:   --runs unlimited, --time 5m
   cluster:   --runs unlimited, --time 570s
   frontend:  a fixed list of scenarios, unless --runs or --seed is given;

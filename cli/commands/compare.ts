@@ -37,7 +37,7 @@ import {
 import { SearchProgress } from '../progress.ts';
 import { announce, formatFiles, formatPlaces, type ReportingOptions, withReporters } from '../reporting.ts';
 import type { TargetSpec } from '../targets/target.ts';
-import { colorsOf } from '../terminal.ts';
+import { paintFor } from '../terminal.ts';
 import { searchTime } from '../timeBudget.ts';
 import { commandsValue, profileValue } from '../values.ts';
 
@@ -179,7 +179,7 @@ async function publish(
   const result = { ...found, remarks: [...found.remarks, ...(logs.length > 0 ? [`logs: ${join(out, 'logs')}`] : [])] };
   const view = comparisonView(result, out);
   writeComparison(out, result, logs, await formatFiles(view, options, context));
-  announce(view, options, context, () => comparisonText(result, out, colorsOf(context)));
+  announce(view, options, context, () => comparisonText(result, out, paintFor(context)));
 }
 
 async function record(file: string, options: CompareOptions, context: Context): Promise<void> {

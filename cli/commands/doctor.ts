@@ -5,12 +5,13 @@ import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { withNemesis } from '../cases/nemesis.ts';
 import { withSession } from '../cases/session.ts';
+import { withSimulate } from '../cases/simulate.ts';
 import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { capabilityChecks } from '../doctor/checks.ts';
 import { exits } from '../exits.ts';
-import { closedOnInterrupt } from '../interrupt.ts';
+import { closedOnInterrupt, untilInterrupt } from '../interrupt.ts';
 import { type OutputOptions, type ProfileOptions, withFormat, withProfile, withTarget } from '../options.ts';
 import { announced } from '../progress.ts';
 import { PASSWORD_VARIABLE } from '../secrets.ts';
@@ -18,14 +19,14 @@ import { openTarget, parseTarget } from '../targets/registry.ts';
 import type { OpenTarget } from '../targets/target.ts';
 import { type TargetOptions, wishesOf } from '../targets/wishes.ts';
 
-type DoctorOptions = OutputOptions & ProfileOptions & TargetOptions & Pick<TargetChoices, 'nemesis'>;
+type DoctorOptions = OutputOptions & ProfileOptions & TargetOptions & Pick<TargetChoices, 'nemesis' | 'simulate'>;
 
 /** What was looked at and found; holds no secret. */
 type Line = Finding & { readonly check: string };
 
 /** `doctor`: looks at a target before it is judged, and tries what its adapter says that it can do. */
 export function defineDoctor(command: Command, context: Context): void {
-  withNemesis(withConfiguredTarget(withTarget(command)));
+  withSimulate(withNemesis(withConfiguredTarget(withTarget(command))));
   withFormat(withProfile(command)).action(async (options: DoctorOptions) => {
     const isProfileGiven = command.getOptionValueSource('profile') !== 'default';
     const entry = caseTargetFor(options.target);
@@ -65,14 +66,18 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
 /** A target with its own kind of case brings its own checks. */
 async function examineCases(
   entry: CaseTargetEntry,
-  { target, nemesis }: DoctorOptions,
+  { target, nemesis, simulate }: DoctorOptions,
   context: Context,
 ): Promise<readonly Line[]> {
   try {
-    return await withSession((await entry.load()).kind, async ({ open, untilInterrupt }): Promise<readonly Line[]> => {
-      const { checks = [], properties } = await open(nameAfterScheme(target, entry), { purpose: 'doctor', nemesis });
+    return await withSession((await entry.load()).kind, async ({ open, signal }): Promise<readonly Line[]> => {
+      const { checks = [], properties } = await open(nameAfterScheme(target, entry), {
+        purpose: 'doctor',
+        nemesis,
+        simulate,
+      });
       const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
-      const lines = await untilInterrupt(runAll(checks, context), () => []);
+      const lines = await untilInterrupt(signal, runAll(checks, context), () => []);
       return [{ check: CONNECTION, level: 'ok', found }, ...lines];
     });
   } catch (error) {

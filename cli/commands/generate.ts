@@ -1,13 +1,17 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
+import { designedAs } from '../../adapters/stdio/design.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
+import { type Departures, withDesign } from '../../model/design.ts';
+import type { Profile } from '../../model/profile.ts';
 import { hasUnequalTablets } from '../../model/replication/usage.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import type { Suite } from '../../properties/questions/index.ts';
 import { knownId } from '../../properties/selection.ts';
 import { clausesOfSubjects, isBaseSuite } from '../../properties/subjects.ts';
 import { type Case, needsOf } from '../../reports/expectations/cases.ts';
+import { forDesign } from '../../reports/expectations/designs.ts';
 import { drawnClauses, drawnExercises, isDrawn } from '../../reports/expectations/exercises/drawn.ts';
 import { exercises } from '../../reports/expectations/exercises/exercises.ts';
 import { lawExercises } from '../../reports/expectations/exercises/laws.ts';
@@ -30,11 +34,16 @@ import { narrowed, type SelectOptions, withSelection } from '../selecting.ts';
 import { openTarget, parseTarget } from '../targets/registry.ts';
 import { expectAsOrdered } from '../threads/caseOrders.ts';
 import { mapInThreads, threadCount, withJobs } from '../threads/threads.ts';
-import { commandsValue } from '../values.ts';
+import { commandsValue, designValue } from '../values.ts';
 
 type GenerateOptions = OutputOptions &
   PlantOptions &
-  SelectOptions & { readonly out: string; readonly target?: string; readonly without?: readonly Capability[] };
+  SelectOptions & {
+    readonly out: string;
+    readonly target?: string;
+    readonly without?: readonly Capability[];
+    readonly design?: Departures;
+  };
 
 /** A case before it has its expected results. An exercise has no mutant. */
 interface Draft {
@@ -56,6 +65,11 @@ export function defineGenerate(command: Command, context: Context): void {
     .option(
       '--target <target>',
       'only the cases that this system can run; it is asked what it can do, and nothing else',
+    )
+    .option(
+      '--design <json>',
+      'write the cases for this design, such as {"keep":3}; by default for that of --target',
+      designValue,
     )
     .option('--without <commands>', 'only the cases without these commands, separated by commas', commandsValue);
   withFormat(withProfile(withJobs(withSelection(withDrawing(withNemesis(command)))))).action(
@@ -79,10 +93,12 @@ async function generate(
   if (!searches) tuneForShortRun();
   const isPack = names.length === 0;
   const isSelected = selector(options);
-  const capabilities = await capabilitiesFor(options, context);
+  const { capabilities, design } = await abilitiesFor(options, context);
+  const designed = designedAs(options.profile, options.design ?? design ?? {});
   const chosen = chosenMutants(names, options.suite)
     // A pack has one profile, and some faults show under another one only.
     .filter(({ profile }) => !isPack || profile === undefined || profile === options.profile.name)
+    .filter(({ design }) => !isPack || withDesign(designed, design) === designed)
     // Its expectations know nothing of the commands of dense scenarios.
     .filter(({ isDense }) => !isPack || isDense !== true)
     .filter(({ expected, clauses }) => isSelected(expected, clauses));
@@ -93,9 +109,12 @@ async function generate(
   const drafts = [
     ...found.flatMap((each): Draft[] => ('reason' in each ? [] : [{ ...each, file: `${each.mutant}.json` }])),
     ...(isPack
-      ? exerciseDrafts(options, isSelected([], drawnClauses)).filter(({ document }) => isSelected([], document.clauses))
+      ? exerciseDrafts({ ...options, profile: designed }, isSelected([], drawnClauses)).filter(({ document }) =>
+          isSelected([], document.clauses),
+        )
       : []),
   ]
+    .flatMap((draft) => draftFor(designed, draft))
     .flatMap((draft) => (isPack ? forSubjects(draft, options.suite) : [draft]))
     // A runner does not ask its program whether it takes unequal tablets.
     .filter(({ document }) => !(isPack && 'scenario' in document && hasUnequalTablets(document.scenario)))
@@ -118,12 +137,12 @@ function selector(options: GenerateOptions): (properties: readonly string[], cla
   return (properties, clauses) => [...properties, ...clauses].some((id) => wanted.includes(id));
 }
 
-async function capabilitiesFor(
+async function abilitiesFor(
   { target, without = [], profile }: GenerateOptions,
   { env }: Context,
-): Promise<ReadonlySet<Capability>> {
+): Promise<{ capabilities: ReadonlySet<Capability>; design?: Departures | undefined }> {
   const allowed = (all: Iterable<Capability>) => new Set([...all].filter((each) => !without.includes(each)));
-  if (target === undefined) return allowed(allCapabilities);
+  if (target === undefined) return { capabilities: allowed(allCapabilities) };
   const spec = parseTarget(target, env);
   if (spec.harm !== undefined)
     throw new UsageError(
@@ -131,7 +150,13 @@ async function capabilitiesFor(
     );
   const opened = await openTarget(spec, profile, false);
   await opened.close();
-  return allowed(opened.adapter.capabilities);
+  return { capabilities: allowed(opened.adapter.capabilities), design: opened.adapter.inForce?.design };
+}
+
+/** No law depends on a design. */
+function draftFor(profile: Profile, draft: Draft): readonly Draft[] {
+  const document = draft.document.kind === 'tabletproof-law' ? draft.document : forDesign(draft.document, profile);
+  return document === undefined ? [] : [{ ...draft, document }];
 }
 
 function exerciseDrafts({ profile, seed, suite }: GenerateOptions, draws: boolean): readonly Draft[] {

@@ -22,7 +22,7 @@ export function defineInit(command: Command, context: Context): void {
   withFormat(command)
     .argument(
       '[subject]',
-      `one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; library, for any store of two commands; backup, for a script; or compose`,
+      `cluster, for a server in Node.js; one of ${subjectNames.join(', ')}; or a real system: ${drivers.join(', ')}; library, for any store of two commands; backup, for a script; or compose`,
       'quorum',
     )
     .argument(
@@ -34,10 +34,11 @@ export function defineInit(command: Command, context: Context): void {
       if (name === 'compose') return initCompose(file, to ?? join('conformance', name), context, format);
       if (name === 'library') return initLibrary(file ?? 'python', to ?? join('conformance', name), context, format);
       if (file !== undefined) throw new UsageError(`only \`init compose\` takes a file, and \`init ${name}\` does not`);
+      if (name === 'cluster') return initCluster(to ?? join('conformance', name), context, format);
       if (name === 'backup') return initBackup(to ?? join('conformance', name), context, format);
       const subject = subjectNames.find((each) => each === name);
       if (subject === undefined && !drivers.includes(name))
-        throw unknownName('subject', name, [...subjectNames, ...drivers, 'library', 'backup', 'compose']);
+        throw unknownName('subject', name, ['cluster', ...subjectNames, ...drivers, 'library', 'backup', 'compose']);
       const folder = to ?? join('conformance', name);
       const adapter = join(folder, `${name}.ts`);
       const path = relative('.', adapter).replaceAll(sep, '/');
@@ -52,6 +53,19 @@ export function defineInit(command: Command, context: Context): void {
       ];
       print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
     });
+}
+
+/** A small replicated server, its driver, and a test that simulates both. */
+function initCluster(folder: string, context: Context, format: InitOptions['format']): void {
+  const example = examples('systems/cluster');
+  const path = relative('.', join(folder, 'cluster.ts')).replaceAll(sep, '/');
+  const sources = readdirSync(example).map((name) => [name, readFileSync(join(example, name), 'utf8')] as const);
+  const files = writeStarter(folder, [...sources, ['cluster.test.ts', driverTest('cluster', path, true)]]);
+  const next = [
+    'run the test with: npx vitest run',
+    `a comment in ${join(folder, 'log.mts')} names a line that makes it fail; then let the driver start your own server`,
+  ];
+  print(context, format, { files }, () => [...files.map((file) => `wrote ${file}`), ...next].join('\n'));
 }
 
 /** A store file with a small store in one language, and a test. */

@@ -1,34 +1,26 @@
 import type { Command } from 'commander';
 import { fold, recordOf } from '../../engine/search/index.ts';
-import type { Replayable } from '../../fixtures/documents.ts';
-import { readReplayable } from '../../fixtures/read.ts';
 import { isCycle } from '../../properties/incidents.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { stackLines } from '../../reports/stacks.ts';
 import { measuredOf } from '../../reports/story/harm.ts';
 import { targetText } from '../../reports/summary.ts';
 import { plain } from '../../reports/text.ts';
+import { inert } from '../../reports/wrapping.ts';
+import { withSimulate } from '../cases/simulate.ts';
 import { caseTargetFor } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { withCustomProperties } from '../customProperties.ts';
 import { UsageError } from '../errors.ts';
-import { exitOf } from '../exits.ts';
-import { type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
-import { progressLine } from '../progress.ts';
-import { type ReplayOptions as NamedOptions, type Replayed, replayNamed } from '../replayOn.ts';
-import { Simulations } from '../staging/simulations.ts';
+import { exitOf, exits } from '../exits.ts';
+import { expectOnly, type OutputOptions, withConventions, withFormat, withTarget } from '../options.ts';
+import { SearchProgress } from '../progress.ts';
+import { type ReplayOptions as NamedOptions, type ReplayedFile, replayFiles } from '../replayOn.ts';
 import { parseTarget } from '../targets/registry.ts';
 import { integerValue, profileValue } from '../values.ts';
 
 type ReplayOptions = OutputOptions & NamedOptions;
-
-interface Input {
-  readonly path: string;
-  readonly replayable: Replayable;
-}
-
-type ReplayedFile = Replayed & { readonly path: string };
 
 /** `replay FILE...`: runs fixtures, scenarios and counterexamples again. */
 export function defineReplay(command: Command, context: Context): void {
@@ -56,59 +48,57 @@ export function defineReplay(command: Command, context: Context): void {
       'on cluster:FOLDER: write those reports without a script, which needs one more cluster to try it',
     )
     .option('--no-harm', "do not continue a failure to measure its harm, nor try it with StarRocks' default timings");
-  withFormat(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command))))).action(
+  withFormat(withSimulate(withConfiguredTarget(withConventions(withCustomProperties(withTarget(command)))))).action(
     async (paths: readonly string[], options: ReplayOptions) => {
       const entry = caseTargetFor(options.target);
-      if (entry === undefined) return context.exitWith(await replayFiles(paths, options, context));
-      const { replayCases } = await import('../cases/replay.ts');
-      context.exitWith(await replayCases(entry, command, context));
+      if (entry !== undefined) expectOnly(command, ['target', 'format', 'trace', 'config', 'simulate'], entry.form);
+      context.exitWith(await replay(paths, options, entry !== undefined, context));
     },
   );
 }
 
-async function replayFiles(paths: readonly string[], options: ReplayOptions, context: Context): Promise<number> {
+async function replay(
+  paths: readonly string[],
+  options: ReplayOptions,
+  hasCases: boolean,
+  context: Context,
+): Promise<number> {
   if (options.save !== undefined && paths.length > 1) throw new UsageError('--save takes one file at a time');
   if (options.save === undefined && (options.failure ?? options.shrink) !== undefined)
     throw new UsageError('--failure and --shrink need --save');
-  const { name: target } = parseTarget(options.target, context.env);
-  // All files are read before any of them is run, so that a broken one costs nothing.
-  const inputs = paths.map((path) => ({ path, replayable: readReplayable(path) }));
-  const fixtures = await replayInputs(inputs, options, context);
-  const profiles = [...new Set(fixtures.map(({ profile }) => profile))];
-  print(
-    context,
-    options.format,
-    { target, fixtures: fixtures.map(({ profile: _, ...result }) => result) },
-    () => `${replayText(fixtures)}\n\nreplayed on ${plain(targetText(target))}, checked against ${profiles.join(', ')}`,
+  const { env, stderr: terminal } = context;
+  const target = hasCases ? options.target : parseTarget(options.target, env).name;
+  const progress = new SearchProgress(terminal, { inPipe: { firstSeconds: 10, everySeconds: 15 } });
+  const fixtures = await progress.during(() =>
+    replayFiles(paths, { simulate: false, ...options }, { env, terminal, progress }),
+  );
+  if (fixtures === undefined) return exits.interrupted;
+  const document = { target, fixtures: fixtures.map(({ profile: _, ...result }) => result) };
+  print(context, options.format, document, () =>
+    inert(hasCases ? fixtures.map(caseText).join('\n') : scenariosText(fixtures, target)),
   );
   return exitOf(fold(fixtures.map((each, nth) => recordOf(`file ${nth}`, each))).verdict);
 }
 
-async function replayInputs(
-  inputs: readonly Input[],
-  options: ReplayOptions,
-  { stderr, env }: Context,
-): Promise<readonly ReplayedFile[]> {
-  const progress = progressLine(stderr);
-  const simulations = new Simulations();
-  const results: ReplayedFile[] = [];
-  try {
-    for (const { path, replayable } of inputs) {
-      progress.show(`${results.length + 1}/${inputs.length} ${path}`);
-      results.push({ path, ...(await replayNamed(path, replayable, options, { env, terminal: stderr, simulations })) });
-    }
-  } finally {
-    progress.clear();
-    await simulations.close();
-  }
-  return results;
+/** The verdict on a case, its trace if that was asked for, and all that has failed. */
+function caseText({ verdict, path, reason, failures, notes = [], trace }: ReplayedFile): string {
+  const seen = [...failures, ...notes].flatMap(({ property, kind, message }) =>
+    `${property} (${kind}): ${message}`.split('\n'),
+  );
+  const why = reason === undefined || failures.length > 0 ? [] : [reason];
+  const lines = [...why, ...seen].map((line) => `  ${plain(line)}`);
+  return [plain(`${verdict} ${path}`), ...(trace ? [trace] : []), ...lines].join('\n');
 }
 
 /** A table of the files, then traces where they were asked for, all failures of a file that has several, and what was measured. */
-function replayText(fixtures: readonly ReplayedFile[]): string {
+function scenariosText(fixtures: readonly ReplayedFile[], target: string): string {
   const rows = fixtures.map(({ path, verdict, reason, notes }) => [verdict, path, reason ?? notesText(notes)]);
-  const table = alignedTable(['verdict', 'file', 'reason'], rows);
-  return [table, ...fixtures.flatMap(detailsOf)].join('\n\n');
+  const profiles = [...new Set(fixtures.map(({ profile }) => profile))];
+  return [
+    alignedTable(['verdict', 'file', 'reason'], rows),
+    ...fixtures.flatMap(detailsOf),
+    `replayed on ${plain(targetText(target))}, checked against ${profiles.join(', ')}`,
+  ].join('\n\n');
 }
 
 function notesText(notes: ReplayedFile['notes']): string {

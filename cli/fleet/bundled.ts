@@ -1,3 +1,3 @@
-// The build replaces this file by a bundle of what it exports: see tools/bundle.js.
+// The build replaces this file by a bundle of what it exports: see tools/build/bundle.ts.
 export { Queue, Worker } from 'bullmq';
 export { Redis } from 'ioredis';

@@ -38,6 +38,17 @@ export async function queueShrinking(queue: Queue, failures: readonly ScenarioFi
   if (failures.length > 0) await queue.addBulk(failures.map((found) => entryOf(shrinkingId(found), true)));
 }
 
+/** Queues the shards of a campaign on a simulated system, which count from 1. */
+export async function queueShards(queue: Queue, count: number): Promise<void> {
+  const entries = Array.from({ length: count }, (_, nth) => entryOf(`shard-${nth + 1}`, false));
+  while (entries.length > 0) await queue.addBulk(entries.splice(0, ADDED_AT_ONCE));
+}
+
+/** The number of the shard that such an entry stands for. */
+export function shardIn(entry: string): number {
+  return Number(entry.slice('shard-'.length));
+}
+
 function entryOf(name: string, lifo: boolean) {
   return { name, data: {}, opts: { jobId: name, lifo } };
 }

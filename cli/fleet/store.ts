@@ -46,8 +46,22 @@ for _, name in ipairs(redis.call('SMEMBERS', KEYS[2])) do
   if not missed[name] then redis.call('SREM', KEYS[2], name) end
 end`;
 
-const parts = ['manifest', 'done', 'counts', 'known', 'missed', 'ranks', 'findings', 'shrunk', 'revision'] as const;
+const parts = [
+  'manifest',
+  'done',
+  'counts',
+  'known',
+  'missed',
+  'ranks',
+  'findings',
+  'shrunk',
+  'revision',
+  'shards',
+] as const;
 const nothing: Tally = tallyOf(sumOf([]));
+
+/** The `kind` of what stands in the place of the manifest, in a campaign on a simulated system. */
+export const CASE_CAMPAIGN = 'tabletproof-case-campaign';
 
 /** How far a queued campaign has come. */
 export interface Standing {
@@ -78,6 +92,7 @@ export class CampaignStore {
   /** Starts the campaign, unless it is there. Throws a UsageError when another one has its name. */
   async create(manifest: Manifest): Promise<void> {
     await this.redis.set(this.#key('manifest'), redactDocument(JSON.stringify(manifest)), 'NX');
+    if (await this.hasPlan()) throw new UsageError(`the name ${this.name} belongs to a campaign on another target`);
     expectSameCampaign(`the name ${this.name}`, await this.manifest(), manifest);
   }
 
@@ -88,6 +103,36 @@ export class CampaignStore {
     const manifest = this.#parsed(checkManifest, text);
     if (manifest.kit === thisKit) return manifest;
     throw new UsageError(`${this.name} was submitted by tabletproof ${manifest.kit}, but this is ${thisKit}`);
+  }
+
+  /** Whether the campaign is on a simulated system. Such a one has a plan and shards, and nothing else. */
+  async hasPlan(): Promise<boolean> {
+    return (await this.redis.get(this.#key('manifest')))?.startsWith(`{"kind":"${CASE_CAMPAIGN}"`) === true;
+  }
+
+  /** Starts such a campaign, unless one has its name. */
+  async createPlan(plan: { readonly kind: typeof CASE_CAMPAIGN }): Promise<void> {
+    await this.redis.set(this.#key('manifest'), redactDocument(JSON.stringify(plan)), 'NX');
+    if (!(await this.hasPlan())) throw new UsageError(`the name ${this.name} belongs to a campaign on another target`);
+  }
+
+  async plan<Plan>(check: Check<Plan>): Promise<Plan> {
+    return this.#parsed(check, (await this.redis.get(this.#key('manifest'))) ?? '');
+  }
+
+  /** A shard counts once, however often it is done. */
+  async addShard(index: number, shard: object): Promise<void> {
+    await this.redis.hsetnx(this.#key('shards'), String(index), redactDocument(JSON.stringify(shard)));
+  }
+
+  shardsDone(): Promise<number> {
+    return this.redis.hlen(this.#key('shards'));
+  }
+
+  /** Those that are done, in their order. */
+  async shards<Shard>(check: Check<Shard>): Promise<readonly Shard[]> {
+    const texts = Object.entries(await this.redis.hgetall(this.#key('shards')));
+    return texts.sort(([one], [other]) => Number(one) - Number(other)).map(([, text]) => this.#parsed(check, text));
   }
 
   async isDone(job: number): Promise<boolean> {

@@ -7,6 +7,7 @@ import { type Fixture, type LawCase, profileNameOf } from '../../fixtures/docume
 import { replayableIn } from '../../fixtures/read.ts';
 import { replayAny } from '../../fixtures/replay.ts';
 import { jsonText } from '../../fixtures/write.ts';
+import { withDesign } from '../../model/design.ts';
 import { propertiesOf } from '../../properties/catalog.ts';
 import { leastDemanding } from '../../reports/expectations/demands.ts';
 import { mutantCase } from '../../reports/mutantCase.ts';
@@ -65,14 +66,16 @@ function shippedCases(profile: string): ReadonlyMap<string, Fixture | LawCase> {
 async function foundCase(
   mutant: Mutant,
   report: MutantReport,
-  { profile, suite }: PlantOptions,
+  { profile: given, suite }: PlantOptions,
 ): Promise<FaultCase | Missing> {
   const { name } = mutant;
+  const profile = withDesign(given, mutant.design);
   const counterexample = report.mutants.find((result) => result.name === name)?.counterexample;
   if (counterexample === undefined) return { mutant: name, reason: 'no property has caught it; try more --runs' };
   const judged = {
     target: `memory:${name}`,
     profile: profile.name,
+    ...(profile.design && { design: profile.design }),
     properties: propertiesOf(suitesFor([mutant], suite)),
   };
   const document = mutantCase(mutant, counterexample, judged);

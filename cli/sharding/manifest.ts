@@ -5,6 +5,7 @@ import { deviationsOf } from '../../fixtures/deviations/habits/catalog.ts';
 import type { Manifest } from '../../fixtures/parts/format.ts';
 import { definitionOf } from '../../model/commands/definitions.ts';
 import { isDenseKind } from '../../model/commands/kinds.ts';
+import { declarationsOf, withDesign } from '../../model/design.ts';
 import { laterKinds } from '../../model/editions.ts';
 import type { DenseKind } from '../../model/scenario.ts';
 import { properties } from '../../properties/catalog.ts';
@@ -73,9 +74,10 @@ export function manifestOf(
 export function judgedWith(
   name: string,
   { adapter }: OpenTarget,
-): Pick<Manifest, 'kit' | 'target' | 'title' | 'capabilities'> {
+): Pick<Manifest, 'kit' | 'target' | 'title' | 'capabilities' | 'design'> {
   const capabilities = [...adapter.capabilities].sort();
-  return { kit: thisKit, target: name, title: adapter.target, capabilities };
+  const design = adapter.inForce?.design;
+  return { kit: thisKit, target: name, title: adapter.target, capabilities, ...(design && { design }) };
 }
 
 /** The campaign of a manifest, as far as it can be known without its target. */
@@ -84,7 +86,7 @@ export function campaignOf(manifest: Manifest, custom?: Custom['custom']): Campa
   const adapter = { target: title, capabilities: new Set(capabilities) };
   return {
     adapter,
-    profile: profileValue(profile),
+    profile: withDesign(profileValue(profile), manifest.design),
     suites,
     properties: judgedIn(suites, { ...manifest, custom }),
     only: manifest.only,
@@ -150,6 +152,7 @@ function settingsOf(manifest: Manifest, withTerms: boolean): RunSettings {
   };
   return {
     ...{ kit, target: anyTarget, baseline: anyBaseline, profile, suites, only, customIds, seed, runs, length },
+    design: manifest.design && declarationsOf(manifest.design),
     shrink: isUsualShrink ? undefined : shrink,
     ...(withTerms && options),
   };

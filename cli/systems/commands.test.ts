@@ -3,6 +3,7 @@ import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { subjectResults } from '../../engine/index.ts';
 import { Scope } from '../../extensions/host/processes/scope.ts';
 import { searchSystem } from '../../extensions/systems/runner/checkSystem.ts';
 import { reporting } from '../../extensions/systems/runner/reporting.ts';
@@ -131,7 +132,7 @@ test('a subject does not pass while the driver lacks a method for it', { tags: '
   const open = () => ({ ...memoryCluster(), replace: undefined });
   const { target, result, seed } = await inFakeTime(() => searchSystem(open, { runs: 0 }));
   const record = caseRecord(reporting, target, result, { target: sound, seed });
-  expect(caseReport(reporting, record, { out, complete: true }).subjects).toMatchObject([
+  expect(subjectResults(caseReport(reporting, record, { out, complete: true }).result)).toMatchObject([
     { subject: 'quorum', verdict: 'pass' },
     { subject: 'clones', verdict: 'unknown' },
   ]);
@@ -149,7 +150,7 @@ test('doctor says what to add', { tags: 'long' }, async () => {
 
 test('generate writes valid fixtures, which are named by id and name the version', async () => {
   const to = join(folder, 'generated');
-  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '9 fixtures'));
+  expect(await cli('generate', '--target', sound, '--out', to, '--runs', '3')).toEqual(saying(0, '10 fixtures'));
   expect((await cli('validate', ...globSync(join(to, '*')))).code).toBe(0);
   expect(JSON.parse(readFileSync(join(to, 'crash-all.json'), 'utf8'))).toMatchObject({ kit: version });
 });
@@ -186,6 +187,13 @@ test.each([
   const to = join(folder, name);
   expect(await cli('init', name, '--to', to)).toEqual(saying(0, 'on the PATH'));
   expect(readdirSync(to).sort()).toEqual([`${name}.test.ts`, `${name}.ts`, ...imported]);
+});
+
+test('init cluster writes a server, its driver, and a test that simulates them', async () => {
+  const to = join(folder, 'cluster');
+  expect(await cli('init', 'cluster', '--to', to)).toEqual(saying(0, 'log.mts names a line that makes it fail'));
+  expect(readdirSync(to).sort()).toEqual(['ask.mts', 'cluster.test.ts', 'cluster.ts', 'log.mts', 'server.mts']);
+  expect(readFileSync(join(to, 'cluster.test.ts'), 'utf8')).toContain('simulate: true');
 });
 
 test('--nemesis refuses what cannot be had, also from a configuration file', { tags: 'long' }, async () => {

@@ -13,8 +13,9 @@ import { jsonText } from '../../fixtures/write.ts';
 import { type Both, type Side, sides } from '../../model/util/sides.ts';
 import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { type CaseReport, caseReport } from '../../reports/cases/report.ts';
-import { casePlaces, writeCaseReport } from '../../reports/cases/view.ts';
+import { caseDocument, casePlaces } from '../../reports/cases/view.ts';
 import { type Blocks, onPage, paragraphs, tableBlock } from '../../reports/document/blocks.ts';
+import { writeDocument } from '../../reports/document/folder.ts';
 import { articleMarkdown } from '../../reports/document/markdown.ts';
 import { articlePage, blocksMarkup } from '../../reports/document/page.ts';
 import { terminalText } from '../../reports/document/terminal.ts';
@@ -68,7 +69,7 @@ async function certified(side: Side, options: Options, session: Session, context
   const wishes = { target: options[side] ?? '', out, seed, runs, time: time && SEARCH_SHARE * time, choices };
   const record = await searchOn(kind, namesOf(options)[side], wishes, session, context);
   const report = caseReport(kind, record, { out, complete: true });
-  writeCaseReport(report);
+  writeDocument(caseDocument(report));
   return report;
 }
 

@@ -23,13 +23,14 @@ conformance({
 }
 
 /** @param path of the driver, from the project's root. */
-export function driverTest(name: string, path: string): string {
+export function driverTest(name: string, path: string, isSimulated = false): string {
+  const simulate = '  // Without this line, the same servers run as real processes.\n  simulate: true,\n';
   return `import { conformance } from 'tabletproof/systems/vitest';
 import open from './${name}.ts';
 
 conformance({
   system: open,
-  // How \`tabletproof replay\` and \`tabletproof promote\` find the same system.
+${isSimulated ? simulate : ''}  // How \`tabletproof replay\` and \`tabletproof promote\` find the same system.
   replayTarget: ${JSON.stringify(`system:${path}`)},
 });
 `;

@@ -10,5 +10,5 @@ import { openSystem } from './open.ts';
 export const kind: SystemKind = {
   ...reporting,
   open: openSystem,
-  options: ['suite', 'property', 'scenario', 'length', 'nemesis', 'jobs'],
+  options: ['suite', 'property', 'scenario', 'length', 'nemesis', 'jobs', 'simulate'],
 };

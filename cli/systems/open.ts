@@ -50,33 +50,49 @@ function offeringChanges(
   return Object.assign(target, { changesAfter, close: () => Promise.allSettled([trying]).then(closeTarget) });
 }
 
+async function openSimulated(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
+  const { simulatedDriver, sourceToSimulate } = await import('../../extensions/systems/loading/simulated.ts');
+  const { SimulatedTarget } = await import('../../extensions/systems/runner/simulated/target.ts');
+  const [file, source] = [{ target: name }, sourceToSimulate(name)];
+  const firstSystems = options.purpose === 'search' ? Number.POSITIVE_INFINITY : 1;
+  const nemesis = options.nemesis ?? faultsOf(options.cases);
+  return SimulatedTarget.open(
+    { open: simulatedDriver(file), file },
+    { ...selectionIn(options), nemesis, source, firstSystems, excusesLosses: options.hasList || options.hasBaseline },
+  );
+}
+
+function selectionIn<Options extends Partial<OpenOptions>>(options: Options) {
+  const { suite, property, scenario } = options;
+  return { ...options, suites: suite, properties: property?.map((id) => id.toUpperCase()), scenarios: scenario };
+}
+
 /**
- * Loads a driver and opens its first system.
+ * Loads a driver and opens its first system. Unless `simulate` decides it, a case is replayed as it was found.
  * @throws TargetError if that cannot be opened, and the command has no verdict in which to say so.
  */
 export async function openSystem(name: string, options: Partial<OpenOptions>): Promise<SearchedSystem> {
-  const { purpose, suite, property, signal, endMs = Number.POSITIVE_INFINITY } = options;
+  const { purpose, signal, endMs = Number.POSITIVE_INFINITY, cases = [] } = options;
+  const onError = (error: unknown): SearchedSystem => {
+    if (error instanceof SelectionError) throw new UsageError(error.message);
+    if (purpose === 'search' || purpose === 'replay') return unopened(error);
+    throw error;
+  };
+  if (options.simulate ?? cases.some((each) => Object.hasOwn(Object(each), 'seed')))
+    return openSimulated(name, options).catch(onError);
   const { open: plain, backups, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
-  const properties = property?.map((id) => id.toUpperCase());
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
   // A few named scenarios would hardly use further systems, whose starts slow the first down.
   const usesAllJobs = purpose === 'search' && jobs !== undefined && !options.scenario?.length;
   const chosen = {
-    ...options,
-    suites: suite,
-    properties,
-    scenarios: options.scenario,
+    ...selectionIn(options),
     nemesis,
     source,
     firstSystems: usesAllJobs ? Math.min(options.jobs ?? jobs, jobs) : 1,
     isOver,
   };
   const withChanges = (target: SearchedSystem) => offeringChanges(target, seen, { nemesis, signal, endMs });
-  return openTarget(open, backups, chosen, options.cases).then(withChanges, (error: unknown) => {
-    if (error instanceof SelectionError) throw new UsageError(error.message);
-    if (purpose === 'search' || purpose === 'replay') return unopened(error);
-    throw error;
-  });
+  return openTarget(open, backups, chosen, options.cases).then(withChanges, onError);
 }

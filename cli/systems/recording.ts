@@ -1,4 +1,5 @@
 /** `certify --target recording:` on the histories of a system. */
+
 import { existsSync, realpathSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { Command } from 'commander';
@@ -6,13 +7,14 @@ import { recheck } from '../../extensions/systems/runner/recheck.ts';
 import { reporting } from '../../extensions/systems/runner/reporting.ts';
 import { HISTORY_FOLDER, historiesAt } from '../../reports/cases/histories.ts';
 import { caseRecord } from '../../reports/cases/record.ts';
-import { casePlaces } from '../../reports/cases/view.ts';
+import { caseReport } from '../../reports/cases/report.ts';
+import { caseDocument, casePlaces } from '../../reports/cases/view.ts';
 import { openReport } from '../../reports/folders/report.ts';
 import { datedList } from '../cases/deviations.ts';
-import { publishRecord } from '../cases/publish.ts';
 import { type DeviationOptions, givenDeviations, listOptions } from '../certifying/deviations.ts';
 import type { Io } from '../context.ts';
 import { expectOnly } from '../options.ts';
+import { publishDocument } from '../publishing.ts';
 import { formatPlaces, type ReportingOptions, reportingOptions } from '../reporting.ts';
 
 /** Checks the histories at a path, writes the report, and gives the exit code. */
@@ -28,5 +30,6 @@ export async function certifyHistories(path: string, command: Command, io: Io): 
   using _folder = openReport(options.out, places, isWithin ? stored.keys() : []);
   const { target, result, seed, kit } = await recheck(histories);
   const record = { ...caseRecord(reporting, target, result, { target: options.target, seed }), kit };
-  return await publishRecord(reporting, record, { ...options, listed }, io, stored);
+  const report = caseReport(reporting, record, { out: options.out, listed, complete: true });
+  return await publishDocument(caseDocument(report, stored), options, io);
 }

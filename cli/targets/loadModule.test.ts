@@ -73,3 +73,37 @@ it('a translation is kept for its owner alone, and only until the file changes',
   expect(readdirSync(cache)).toHaveLength(1);
   expect(statSync(cache).mode & 0o077).toBe(0);
 });
+
+it.each([
+  [
+    'standard',
+    {},
+    'const twice = (method: () => number) => function (this: object) { return 2 * method.call(this); };',
+  ],
+  [
+    'legacy',
+    { experimentalDecorators: true },
+    'const twice = (_: object, __: string, { value }: PropertyDescriptor) => ({ value() { return 2 * value.call(this); } });',
+  ],
+  [
+    'reflecting',
+    { experimentalDecorators: true, emitDecoratorMetadata: true },
+    `let factor = 0;
+    Object.assign(Reflect, { metadata: () => () => void (factor += 1) });
+    const twice = () => ({ value: () => factor });`,
+  ],
+])('%s decorators and aliases of paths work as tsconfig.json says', { tags: 'long' }, (kind, options, decorator) => {
+  const cwd = join(folder, kind);
+  mkdirSync(join(cwd, 'src'), { recursive: true });
+  const compilerOptions = { ...options, paths: { '@/*': ['./src/*'] } };
+  writeFileSync(join(cwd, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  writeFileSync(
+    join(cwd, 'src', 'link.ts'),
+    `${decorator}\nexport class Link {\n  constructor(private readonly base: number = 1) {}\n  @twice tries(): number { return this.base; }\n}\n`,
+  );
+  writeFileSync(
+    join(cwd, 'adapter.ts'),
+    "import { Link } from '@/link';\nthrow new Error('tries: ' + new Link().tries());\n",
+  );
+  expect(certify(join(cwd, 'adapter.ts')).said).toContain('cannot be loaded: tries: 2');
+});

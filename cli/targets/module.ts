@@ -38,6 +38,7 @@ function warn(error: unknown): void {
 }
 
 async function adapterIn(path: string, exported: string, profile: Profile): Promise<Adapter> {
+  using _ = (await import('../../adapters/simulator/random/install.ts')).seedingCopies();
   const exports = new Map<string, unknown>(Object.entries(await loadModule(path)));
   const found = exports.get(exported);
   if (found === undefined) {

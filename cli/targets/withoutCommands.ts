@@ -35,8 +35,8 @@ function limited(adapter: Adapter, without: readonly CommandKind[]): Adapter {
     ...adapter,
     capabilities,
     spares: (adapter.spares ?? []).map((start) => async () => limited(await start(), without)),
-    open: async (topology, commands, batch) => {
-      const session = await adapter.open(topology, commands, batch);
+    open: async (topology, commands, batch, seed) => {
+      const session = await adapter.open(topology, commands, batch, seed);
       return {
         prepare: async (command) => {
           expectAllowed(command);

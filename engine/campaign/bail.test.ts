@@ -9,7 +9,8 @@ import { propertiesOf } from '../../properties/catalog.ts';
 import { runCampaign } from '../runCampaign.ts';
 import { judgedWithList } from '../verdict/deviations.ts';
 import { emptyTotals, resultOf } from '../verdict/result.ts';
-import type { CampaignOptions } from './options.ts';
+import type { CampaignOptions, Pool } from './options.ts';
+import { runJob } from './work.ts';
 
 const profile = profiles['documented-3.4'];
 const faulty = memoryAdapter(profile, mutantNamed('unknown-quorum-becomes-majority') ?? expect.unreachable());
@@ -78,3 +79,17 @@ test('a search that was cut short never conforms, and refutes no known deviation
     deviations: { outdated: [] },
   });
 });
+
+test.each(['here', 'in a thread'])(
+  'a bug that one command shows is shrunk to one %s',
+  { tags: 'long' },
+  async (place) => {
+    const quorum = { suites: ['quorum'], properties: propertiesOf(['quorum']), length: 120 } as const;
+    const options = { ...campaign, ...quorum, runs: 5, shrinkExecutions: undefined };
+    // A thread makes its campaign from a manifest, which does not say whether the search ends early.
+    const pool: Pool = { size: 1, run: (job) => runJob({ ...options, bail: undefined }, job) };
+    const { counterexamples } = await runCampaign(place === 'here' ? options : { ...options, pool });
+    const shrunk = counterexamples.filter(({ shrinkExecutions }) => shrinkExecutions > 0);
+    expect(shrunk).toMatchObject([{ evidence: { scenario: { commands: [{ do: 'createTable' }] } } }]);
+  },
+);

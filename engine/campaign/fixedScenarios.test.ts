@@ -137,7 +137,8 @@ describe.each(subjectNames)('%s', (name) => {
 
 test.each(
   sampled(
-    soundVariants.map((each) => [each.name, each] as const),
+    // One group has too few tablets for slots and balancing.
+    soundVariants.filter(({ design }) => design?.groups === undefined).map((each) => [each.name, each] as const),
     12,
   ),
 )('the conforming implementation %s reaches every goal', { tags: 'long' }, async (_, variant) => {

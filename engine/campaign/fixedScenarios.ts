@@ -15,6 +15,7 @@ import { tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import type { CampaignContext } from './context.ts';
 import { newContext } from './context.ts';
+import { withSeed } from './determinism.ts';
 import { isNew } from './findings.ts';
 import type { CampaignOptions } from './options.ts';
 import { noteAbsence, scenarioTester } from './tester.ts';
@@ -71,6 +72,8 @@ export async function* fixedTrials(
   const promises = judged.filter((each) => isInSuites(each, options.suites)).map(({ id }) => id);
   const isWanted = ({ decides }: Goal): boolean => decides.some((id) => promises.includes(id));
   const scenarios = among
+    .filter((each) => !(each.isOnlyForModels && options.adapter.stepping))
+    .filter((each) => !(each.isWaivedByDesign && each.whyImpossible?.(setup.profile)))
     .map((whole) => ({ ...whole, place: fixedScenarios.indexOf(whole), goals: whole.goals.filter(isWanted) }))
     .filter(
       (each) => each.goals.length > 0 && !(each.isAdditional && (unfitness(each, setup) || isRunningCluster(setup))),
@@ -100,6 +103,8 @@ function isRunningCluster({ topology, capabilities }: Setup): boolean {
 /** Why a target cannot run a scenario at all. */
 function unfitness(scenario: FixedScenario, setup: Setup): Obstacle | undefined {
   const { capabilities, topology } = setup;
+  const impossible = scenario.whyImpossible?.(setup.profile);
+  if (impossible !== undefined) return { reason: impossible };
   const unable = scenario.needs(setup).filter((need) => !capabilities.has(need));
   if (unable.length > 0) return { reason: 'the target lacks commands for it', unable };
   if (topology === undefined) return undefined;
@@ -113,7 +118,7 @@ function resultsOf({ name, goals }: FixedScenario, end: Attempt | Obstacle): rea
   return goals.map((goal) => {
     const obstacle = end instanceof Attempt ? end.obstacleTo(goal) : end;
     return {
-      ...{ scenario: name, situation: goal.situation, decides: goal.decides },
+      ...{ id: goal.id, scenario: name, situation: goal.situation, decides: goal.decides },
       exposes: goal.exposes.map(({ name, property }) => ({ name, property })),
       ...(obstacle && { reason: obstacle.reason }),
       ...(obstacle?.unable && { unable: obstacle.unable }),
@@ -155,7 +160,7 @@ function* attemptAt(
   isRetry: boolean,
 ): Generator<readonly ScenarioTrial[], { end: Attempt | Obstacle; failures: readonly ScenarioFinding[] }> {
   const { options, totals } = context;
-  const topology = adapter.topology ?? fixed.topology;
+  const topology = adapter.topology ?? fixed.topologyFor?.(options.profile) ?? fixed.topology;
   const attempt = new Attempt(setupOf(context), topology, isRetry);
   const sent: { commands: Command[]; choices: number[][] } = { commands: [], choices: [] };
   const scenario: Scenario = { profile: options.profile.name, suite: suiteOf(context, fixed), topology, ...sent };
@@ -175,7 +180,7 @@ function* attemptAt(
       end = error;
     }
   }
-  const origin = { scenario, run: 0, source: FIXED_SOURCE };
+  const origin = { scenario: withSeed(options, scenario, 0), run: 0, source: FIXED_SOURCE };
   const newIn = ({ failures }: Judge) => failures.filter((failure) => isNew(options, { failure, ...origin }));
   const steer: Steer = (judge, before, after, _, outcome) => {
     attempt.enter({ outcome, before, after, counts: countsOf(context, judge) });

@@ -87,7 +87,8 @@ export interface CampaignOptions extends Campaign {
 export type Job =
   | { readonly do: 'law'; readonly property: string; readonly isHurried?: true }
   | { readonly do: 'scenarios'; readonly first: number; readonly last: number; readonly part?: RunPart }
-  | { readonly do: 'shrink'; readonly found: ScenarioFinding };
+  // A thread does not know whether the campaign ends at its first failure, so the job says how that one is shrunk.
+  | { readonly do: 'shrink'; readonly found: ScenarioFinding; readonly shrinksOnlyFirst?: boolean };
 
 /** Each run belongs to one of two parts, which execute different code for the most part. A job with a `part` leaves out the other. */
 export type RunPart = 'tablets' | 'sharedData';

@@ -4,6 +4,7 @@ import { RACE_SOURCE, racesOfRun } from '../scenarios/races/races.ts';
 import type { SeenStep } from '../scenarios/races/scouting.ts';
 import { addRaces } from '../verdict/tally.ts';
 import type { CampaignContext } from './context.ts';
+import { withSeed } from './determinism.ts';
 import type { ScenarioTrial } from './trial.ts';
 import { walkOptionsOf } from './walkOptions.ts';
 
@@ -15,7 +16,7 @@ export function* racesOf({ options, totals, budget }: CampaignContext, run: numb
     const seen: SeenStep[] = [];
     const hasOverlapped = (): boolean => seen.some(({ after }) => after.isOverlapped);
     const trial: ScenarioTrial = {
-      origin: { scenario: inScopeOf(options.suites, next.value), run, source: RACE_SOURCE },
+      origin: { scenario: withSeed(options, inScopeOf(options.suites, next.value), run), run, source: RACE_SOURCE },
       isFurther: true,
       follow: (_judge, before, after, command) => void seen.push({ command, before, after }),
       onChecked: () => addRaces(totals, { scenarios: 1, overlapped: Number(hasOverlapped()) }),

@@ -12,6 +12,7 @@ import { type Answered, notingIn } from '../shrinking/harm.ts';
 import { judgeOf } from '../tolerating/knowingJudge.ts';
 import { addShown } from '../verdict/tally.ts';
 import type { CampaignContext } from './context.ts';
+import { expectRepeatable } from './determinism.ts';
 import type { Weigh } from './findings.ts';
 import { asChecked, isNew, weighing } from './findings.ts';
 import type { Origin, ScenarioRun, ScenarioTrial } from './trial.ts';
@@ -38,15 +39,18 @@ export async function runScenario(context: CampaignContext, trial: ScenarioTrial
     note(command, outcome, before, after);
     return watch?.() ?? wish;
   };
+  let error: Error | undefined;
   try {
     await runOn(adapter, script ? { ...origin.scenario, script } : origin.scenario, judge, onStep, endMs, true, batch);
-    return run;
-  } catch (error) {
+  } catch (thrown) {
     // A comparison with a baseline needs the whole run on both builds.
-    if (triaged === undefined && judge.failures.some(isBreakdown)) return run;
-    if (error instanceof Error && !(error instanceof UnreliableError)) return { ...run, error };
-    throw error;
+    if (triaged !== undefined || !judge.failures.some(isBreakdown)) {
+      if (!(thrown instanceof Error) || thrown instanceof UnreliableError) throw thrown;
+      error = thrown;
+    }
   }
+  if (adapter.followsTiming === true) await expectRepeatable(context, origin, run);
+  return error === undefined ? run : { ...run, error };
 }
 
 /** In real time the rest of a scenario may take minutes: failures are told at their step, and with `bail` it ends at one that counts. */

@@ -7,6 +7,7 @@ import { auditedFromOutside } from '../running/outsideAudit.ts';
 import { cutAfter } from '../scenarios/edits.ts';
 import { interruption } from '../search/budget.ts';
 import { type EndMs, fairEnd, isOver } from '../search/pacing/timeLimit.ts';
+import { excusingDesigns } from '../shrinking/designs.ts';
 import { mayGoOnAfter, minimize, witnessed } from '../shrinking/minimize.ts';
 import { measureHarm } from '../shrinking/recovery/measure.ts';
 import { minimizeIfRepeated } from '../shrinking/repetition.ts';
@@ -61,7 +62,23 @@ export async function shrinkFinding(
     );
   if (policy.confirmsAfresh) return upheld(context, found, endMs);
   const counterexample = await upheld(context, found, fairEnd(endMs, 1 / SHRINKING_SHARE));
-  return totals.interrupted === undefined && !isOver(endMs) ? withHarm(options, counterexample) : counterexample;
+  if (totals.interrupted !== undefined || isOver(endMs)) return counterexample;
+  return withHarm(options, await withDesigns(context, counterexample));
+}
+
+/** Only the user's own systems can declare a design, and only they say whether they follow timing. */
+async function withDesigns({ options, judged }: CampaignContext, found: Counterexample): Promise<Counterexample> {
+  const { adapter, profile } = options;
+  const { evidence } = found;
+  const property = judged.find(({ id }) => id === found.property);
+  if (adapter.followsTiming === undefined || evidence.form === 'law' || property === undefined || isBreakdown(found))
+    return found;
+  let told = found;
+  await interruption(async () => {
+    const excusedBy = await excusingDesigns(adapter, profile, evidence.scenario, property, judged);
+    if (excusedBy.length > 0) told = { ...found, excusedBy };
+  });
+  return told;
 }
 
 /**

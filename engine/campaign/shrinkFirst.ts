@@ -1,6 +1,6 @@
 /**
  * Shrinks the failure that has ended a search. One bug breaks several promises, and some of them take fewer steps to show. So where
- * the first failure stays long, shrinking goes on with another one that a shorter candidate has shown.
+ * the first failure stays long, or a single command shows another, shrinking goes on with the one that a shorter candidate has shown.
  */
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -23,7 +23,8 @@ export async function shrinkWithRival(
   const rivals = new Rivals(context, found);
   const first = await shrinkFinding({ ...context, rivals }, found, endMs);
   const length = first.evidence.form === 'scenario' ? first.evidence.scenario.commands.length : 0;
-  const rival = length > haste.commands ? rivals.shorterThan(length) : undefined;
+  // A short failure gives way only to one of a single command, which costs next to nothing to shrink.
+  const rival = rivals.shorterThan(length > haste.commands ? length : Math.min(length, 2));
   const second = rival && (await shrinkFinding(context, rival, endMs));
   if (rival === undefined || second === undefined || !isUnexcused(options, second)) return [first];
   keep(options, totals, rival);

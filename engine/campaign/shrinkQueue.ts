@@ -44,11 +44,12 @@ export class ShrinkQueue {
 
   /** Shrinks a finding here, or in a thread of the pool. */
   async shrink(found: ScenarioFinding, endMs: EndMs): Promise<void> {
-    const { options, budget } = this.#context;
+    const { options, policy, budget } = this.#context;
+    const { shrinksOnlyFirst } = policy;
     const { property, kind } = found.failure;
     this.#reportProgress(found, { property, kind });
     if (options.pool !== undefined && !budget.isInterrupted)
-      this.#note(found, await options.pool.run({ do: 'shrink', found }, endMs));
+      this.#note(found, await options.pool.run({ do: 'shrink', found, shrinksOnlyFirst }, endMs));
     else this.#note(found, { counterexamples: await shrinkWithRival(this.#context, found, endMs), found: [] });
   }
 

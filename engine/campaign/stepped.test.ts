@@ -54,3 +54,17 @@ test('jobs that another thread takes give the same result', { tags: 'long' }, as
   expect(await campaign(2, true, onJobElsewhere)).toEqual(await campaign(1, true));
   expect(onJobElsewhere).toHaveBeenCalled();
 });
+
+test('the count of runs does not fall when one job ends while others are under way', async () => {
+  const adapter = { ...crashing(false), stepping: { ...steppingLike(crashing(false), []), jobs: 3 } };
+  const counts: number[] = [];
+  const { runs } = await runCampaign({
+    ...{ adapter, profile, suites: ['replication'], properties: [noCrash] },
+    ...{ seed: 1, runs: 30, length: 12, shrinkExecutions: 0, timeLimitMs: undefined },
+    onProgress: ({ phase, done }) => {
+      if (phase === 'scenarios') counts.push(done);
+    },
+  });
+  expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+  expect(counts.at(-1)).toBe(runs);
+});

@@ -22,22 +22,30 @@ export function withSteppedJobs(options: CampaignOptions, campaign: Totals): Cam
   if (size === undefined || options.pool !== undefined) return options;
   const { onProgress: _, reportMs: __, ...ofJob } = options;
   const running = new Set<Totals>();
+  const judged = { runs: 0, commands: 0 };
   // A job adds its scenarios to the campaign only when it ends, which can be minutes after its first scenario.
-  const onProgress = ({ phase }: Progress): void => {
-    const sum = (count: 'runs' | 'commands'): number =>
-      [campaign, ...running].reduce((all, each) => all + each[count], 0);
-    if (phase === 'scenarios')
-      reportProgress({ options, totals: { ...campaign, runs: sum('runs'), commands: sum('commands') } });
+  const reportScenarios = (): void => {
+    for (const count of ['runs', 'commands'] as const) {
+      const sum = [campaign, ...running].reduce((all, each) => all + each[count], 0);
+      // For a moment, a job that has just ended is neither running nor added.
+      judged[count] = Math.max(judged[count], sum);
+    }
+    reportProgress({ options, totals: { ...campaign, ...judged } });
+  };
+  const onProgress = (progress: Progress): void =>
+    progress.phase === 'scenarios' ? reportScenarios() : options.onProgress?.(progress);
+  const onJobProgress = ({ phase }: Progress): void => {
+    if (phase === 'scenarios') reportScenarios();
   };
   const run: Pool['run'] = async (job, endMs) => {
     // A finding of any job ends all of them.
     const totals = Object.defineProperty(emptyTotals(), 'bailed', { get: () => campaign.bailed });
     running.add(totals);
-    return runJob({ ...ofJob, onProgress, timeLimitMs: undefined }, job, endMs, totals).finally(() =>
+    return runJob({ ...ofJob, onProgress: onJobProgress, timeLimitMs: undefined }, job, endMs, totals).finally(() =>
       running.delete(totals),
     );
   };
-  return { ...options, pool: { size, run: overflowing(run, options.runElsewhere) } };
+  return { ...options, onProgress, pool: { size, run: overflowing(run, options.runElsewhere) } };
 }
 
 /** Scenarios go elsewhere while some run here. */

@@ -15,6 +15,7 @@ import { addCoverage, addReach, tallyOf } from '../verdict/tally.ts';
 import type { Tally } from '../verdict/types.ts';
 import type { CampaignContext } from './context.ts';
 import { newContext } from './context.ts';
+import { withSeed } from './determinism.ts';
 import { lawsOf } from './jobs.ts';
 import type { CampaignOptions, Job } from './options.ts';
 import { racesOf } from './races.ts';
@@ -38,7 +39,8 @@ export async function runJob(
   endMs: EndMs = never,
   totals = emptyTotals(),
 ): Promise<Tally> {
-  const context = newContext(options, endMs, totals);
+  const isOnlyFirst = job.do === 'shrink' && job.shrinksOnlyFirst === true;
+  const context = newContext(isOnlyFirst ? { ...options, shrinksOnlyFirst: true } : options, endMs, totals);
   if (job.do === 'shrink') totals.counterexamples.push(...(await shrinkWithRival(context, job.found, endMs)));
   else if (job.do === 'law') await askAboutLaw(context, job);
   else await testAll(scenarioTester(context), generatedScenarios(context, job));
@@ -102,7 +104,7 @@ export async function* generatedScenarios(
     yield* racesOf(context, run);
     const met = new Set<string>();
     const generated = generator && run > OPENING_RUNS ? await generator.scenarioOf(run) : chooser.scenarioOf(run);
-    const scenario = inScopeOf(options.suites, generated);
+    const scenario = withSeed(options, inScopeOf(options.suites, generated), run);
     let reached: Ended['reached'];
     const adapter = probed(pausing.adapter, (hits, code) => {
       reached = { hits, code };

@@ -80,7 +80,7 @@ test('a finding does not end the search: what shrinking leaves of the time goes 
   const drawing = { seed: 1, runs: 10_000, length: 5, timeLimitMs: 600_000, shrinkExecutions: 0 };
   const result = await runCampaign({ adapter, reference, profile, suites, properties, ...drawing });
   const kinds = result.counterexamples.map(({ kind }) => kind);
-  expect(kinds).toEqual(['quorum changed', 'unknown quorum accepted']);
+  expect(kinds).toEqual(['unknown quorum accepted']);
   expect(result.counterexamples[0]?.repetition).toEqual({ runs: 1, failures: 1 });
   expect(nowMs).toBeGreaterThanOrEqual(0.9 * drawing.timeLimitMs);
   expect(result.situations).toEqual([

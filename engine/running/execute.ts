@@ -38,7 +38,8 @@ export type OnStep = (
 const ELECTION_MS = 15_000;
 
 /** A scenario, or one whose commands are chosen while it runs, each after `onStep` has heard of the one before. */
-export type Runnable = Scenario | (Pick<Scenario, 'topology' | 'choices'> & { readonly script: Iterable<Command> });
+export type Runnable =
+  Scenario | (Pick<Scenario, 'topology' | 'choices' | 'seed'> & { readonly script: Iterable<Command> });
 
 const noChoices: readonly number[] = [];
 
@@ -126,7 +127,7 @@ export async function runAsync(
   batch?: Batch,
 ): Promise<void> {
   const whole = 'script' in scenario ? undefined : scenario;
-  const opened = await adapter.open(scenario.topology, whole?.commands, batch);
+  const opened = await adapter.open(scenario.topology, whole?.commands, batch, scenario.seed);
   const isStill = adapter.capabilities.has('virtualTime');
   const session = isStill ? opened : withTasksInHand(opened);
   const crashes = isStill ? undefined : crashesOn(adapter);

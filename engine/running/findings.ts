@@ -1,4 +1,5 @@
 import type { Happening, Transcript } from '../../adapters/adapter.ts';
+import type { Departures } from '../../model/design.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import type { Basis, Property } from '../../properties/questions/index.ts';
 import { cutAfter } from '../scenarios/edits.ts';
@@ -28,6 +29,8 @@ export interface Counterexample extends Omit<Failure, 'index' | 'isKnown'> {
   readonly clauses: readonly string[];
   /** What the demand rests on, where its property says so. */
   readonly basis?: Basis;
+  /** Each declaration of a design under which the same run would break nothing of this property. */
+  readonly excusedBy?: readonly Departures[];
   /** The sound system that fails alike: the kit is at fault, not the target. */
   readonly soundSystem?: string;
   /** A law is broken by its questions, everything else by a scenario. */

@@ -43,7 +43,12 @@ export function replaced(scenario: Scenario, place: number, command: Command): S
 
 /** The same scenario, as a text that equal scenarios share. */
 export function identityOf(scenario: Scenario): string {
-  return JSON.stringify([scenario.topology, scenario.commands, scenario.choices]);
+  return JSON.stringify([
+    scenario.topology,
+    scenario.commands,
+    scenario.choices,
+    ...(scenario.seed ? [scenario.seed] : []),
+  ]);
 }
 
 /** The first steps of a scenario, which lead to rare code and are worth another continuation. */

@@ -58,7 +58,8 @@ test('scripted sources get through their lists early', () => {
 
 test('a source has no runs where the target or the suites are not its own', () => {
   const namesFor = (options: WalkOptions) => sourcesFor({ options }).map(({ name }) => name);
-  expect(namesFor({ ...usual, suite: 'balancing' })).toEqual(['drill', 'walk']);
+  expect(namesFor({ ...usual, suite: 'balancing' })).toEqual(['drill', 'disks', 'walk']);
+  expect(namesFor(stepped)).not.toContain('disks');
   expect(namesFor({ ...stepped, suite: 'restore' })).toEqual(['walk']);
   const capabilities = new Set([...usual.capabilities].filter((each) => each !== 'virtualTime'));
   expect(namesFor({ ...usual, capabilities })).toEqual(['walk']);

@@ -14,7 +14,7 @@ import { garbageDuringJob, outagesWithShortHistory } from './sharedData/garbage.
 import { walkSharedDataDrill } from './sharedData/walk.ts';
 import { past, type Source, share, table } from './sourceTable.ts';
 import { settledSwarm } from './swarm/settled.ts';
-import { walk, walkDrill, walkPrepared } from './walk.ts';
+import { walk, walkDrill, walkPrepared, walkVariedDisks } from './walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
 import { drawSuite, isSharedDataSuite, suitesOf } from './walking/suites.ts';
 
@@ -47,6 +47,8 @@ export function sourcesFor(drawing: Drawing): readonly Source[] {
   const hasSizes = ownsCluster && hasTablets && opening !== undefined && options.takesSkew === true;
   const endOfDefault = past(isStepped ? EQUAL_RUNS : campaignDefaults.runs - UNEQUAL_RUNS, UNEQUAL_RUNS);
   const interrupts = ownsCluster && hasTablets && opening !== undefined && !isStepped;
+  // The simulated backends of a stepped frontend keep their fixed list of scenarios.
+  const variesDisks = ownsCluster && hasTablets && !isStepped;
   const beforeSizes = past(campaignDefaults.runs - UNEQUAL_RUNS - interruptions.length, interruptions.length);
   const withEveryFault = { ...drawing, options: { ...options, drawsDenseCommands: true } };
   // biome-ignore format: each source keeps one line, so that the shares can be read down a column
@@ -64,6 +66,7 @@ export function sourcesFor(drawing: Drawing): readonly Source[] {
     ['swarm',          isStepped,                   share(1, 2),                    (nth, random) => settledSwarm(options, random, nth)],
     ['faults',         isStepped,                   share(1, 2),                    (_, random) => chosenWalk(withEveryFault, random)],
     ['prepared',       ownsCluster && prepares,     share(1, 10),                   (nth, random) => walkPrepared(options, random, nth)],
+    ['disks',          variesDisks,                 share(1, 8),                    (_, random) => walkVariedDisks(options, random)],
     ['walk',           true,                        share(1, 1),                    (_, random) => chosenWalk(drawing, random)],
   ]);
 }

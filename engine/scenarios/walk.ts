@@ -1,14 +1,17 @@
 import { plainCluster } from '../../model/plainCluster.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import type { Random } from './random.ts';
+import { oneIn, oneOf, type Random } from './random.ts';
 import { type Drills, drillOf } from './scripts/drills.ts';
 import { walkSharedData } from './sharedData/walk.ts';
 import { prepareLoad } from './tablets/draws/loads.ts';
+import { generatorOf } from './tablets/fitting.ts';
+import { tablesOnBothMedia } from './tablets/openings/media.ts';
 import { aroundPreparedLoad } from './tablets/openings/preparedLoads.ts';
 import { drawPlan } from './tablets/plan.ts';
+import { withVariedDisks } from './tablets/topologies.ts';
 import { walkTablets } from './tablets/walk.ts';
 import type { WalkOptions } from './walking/plan.ts';
-import { drawSuite, isSharedDataSuite } from './walking/suites.ts';
+import { drawSuite, isSharedDataSuite, suitesOf } from './walking/suites.ts';
 
 /**
  * Draws a scenario by walking the model: each command is drawn among those that are enabled in the state that the
@@ -57,4 +60,23 @@ export function walkPrepared(options: WalkOptions, random: Random, turn: number)
   const length = Math.min(options.length, Math.max(opening.length, drawn.length));
   const plan = { ...drawn, topology: plainCluster(3), opening, generators, length };
   return { profile: options.profile.name, suite: options.suite, ...walkTablets(plan, options, random) };
+}
+
+/** A walk about tablets, on backends whose disks all differ. Those about balancing mostly open with a table on each medium. */
+export function walkVariedDisks(options: WalkOptions, random: Random): Scenario {
+  const { profile, capabilities } = options;
+  const suite = oneOf(
+    random,
+    suitesOf(options).filter((each) => !isSharedDataSuite(each)),
+  );
+  const drawn = drawPlan(suite, options, random);
+  const topology = withVariedDisks(drawn.topology, profile, random);
+  const tables = suite === 'balancing' && !oneIn(random, 3) ? tablesOnBothMedia(topology, profile, random) : undefined;
+  const opening = tables?.filter((command) => capabilities.has(command.do)).map(generatorOf) ?? drawn.opening;
+  const length = Math.min(options.length, Math.max(opening.length, drawn.length));
+  return {
+    profile: profile.name,
+    suite: options.suite,
+    ...walkTablets({ ...drawn, topology, opening, length }, options, random),
+  };
 }

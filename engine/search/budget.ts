@@ -133,10 +133,10 @@ export class Budget {
     return Math.min(this.endMs, this.#bailedAtMs + ms);
   }
 
-  /** Starts the time after a violation, and ends the search if the user has asked for `bail`. */
-  noteViolation(): void {
+  /** Starts the time after a violation, and ends the search if nothing graver can come or the user has asked for `bail`. */
+  noteViolation(isGravest = false): void {
     this.#violatedAtMs = Math.min(this.#violatedAtMs, performance.now());
-    if (this.#limits.bail === true) this.#end.bailed = true;
+    if (isGravest || this.#limits.bail === true) this.#end.bailed = true;
   }
 
   /** Notes that a case has ended, which may have been the last of those that are counted. */

@@ -1,7 +1,7 @@
 /** What tells one finding from another: a property, and the way in which it failed. */
 export interface FailureKind {
   readonly property: string;
-  /** A few fixed words. Shrinking keeps them. */
+  /** An id in a few words, which users' files name. Shrinking keeps it, and so must later releases. */
   readonly kind: string;
 }
 

@@ -1,7 +1,9 @@
 /** What others may use of this folder; the rest is private. */
+export { chanceFor } from '../scenarios/seeded.ts';
+
 export { Budget, type EarlyEnd, type Interruption, interruption } from './budget.ts';
 export type { CaseOptions, CasePlace } from './cases/context.ts';
-export type { Claim, UnprovenClaim } from './cases/facts.ts';
+export { type Claim, factsOf, type UnprovenClaim, unseenIn } from './cases/facts.ts';
 export { addCell, type GridCell } from './cases/grid.ts';
 export { type CaseLimits, caseLimits, type GivenLimits } from './cases/limits.ts';
 export { type CaseOccurrence, distinctOccurrences, occurrenceOf } from './cases/listed.ts';
@@ -14,11 +16,14 @@ export {
   type CaseFinding,
   type CaseGoalResult,
   type CaseResult,
+  doubtOf,
   emptyResult,
   type FindingStatus,
   findingStatuses,
   goalResult,
+  isAwaited,
   isSameKind,
+  leavesDoubt,
   mergeResults,
   missedGoal,
   occurrencesIn,
@@ -37,20 +42,12 @@ export type {
   FailureCause,
   FixedCase,
   Goal,
+  LossExtent,
   RunOptions,
+  Situation,
   StrayRun,
 } from './cases/target.ts';
-export { harshnesses, staysAlive } from './cases/target.ts';
-export {
-  type CaseProperty,
-  type CaseVerdict,
-  caseVerdict,
-  doubtOf,
-  isAwaited,
-  judgedProperties,
-  leavesDoubt,
-  uncheckedIn,
-} from './cases/verdict.ts';
+export { harshnesses, lossExtents, staysAlive } from './cases/target.ts';
 export { type Folded, fold, targetVerdicts } from './evidence/fold.ts';
 export {
   checked,

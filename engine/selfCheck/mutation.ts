@@ -1,6 +1,7 @@
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import type { Mutant } from '../../adapters/mutants/mutant.ts';
+import { withDesign } from '../../model/design.ts';
 import { type Profile, profileNamed } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Property } from '../../properties/questions/index.ts';
@@ -80,7 +81,10 @@ export async function runMutant(given: Planting, mutant: Mutant): Promise<Mutant
 
 /** A fault that does not show in the profile that was asked for is planted in the one where it does. */
 function profileOf({ profile }: Planting, mutant: Mutant): Profile {
-  return (mutant.profile === undefined ? undefined : profileNamed(mutant.profile)) ?? profile;
+  return withDesign(
+    (mutant.profile === undefined ? undefined : profileNamed(mutant.profile)) ?? profile,
+    mutant.design,
+  );
 }
 
 /** The laws that speak for this fault and that it breaks. */

@@ -48,10 +48,3 @@ export async function minimizeIfRepeated(
 function sumOf(one: Repetition, other: Repetition): Repetition {
   return { runs: one.runs + other.runs, failures: one.failures + other.failures };
 }
-
-/** What a failure says, with how seldom it showed where it did not show again. */
-export function reasonOf({ message, repetition, shrinkExecutions }: Counterexample): string {
-  if (repetition === undefined || repetition.failures > 0 || shrinkExecutions > 0) return message;
-  const { runs } = repetition;
-  return runs === 0 ? `seen once, and not run again: ${message}` : `seen in 1 of ${runs + 1} runs: ${message}`;
-}

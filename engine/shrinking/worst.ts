@@ -63,10 +63,13 @@ async function shortened(
 
 /** The removal of `size` commands before `end`. The next ones move to the front, and then begin again at the back with half the size. */
 class Removal {
-  constructor(
-    readonly size: number,
-    readonly end: number,
-  ) {}
+  readonly size: number;
+  readonly end: number;
+
+  constructor(size: number, end: number) {
+    this.size = size;
+    this.end = end;
+  }
 
   *next(scenario: Scenario): Generator<fc.Value<Scenario>> {
     for (

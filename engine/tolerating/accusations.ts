@@ -1,6 +1,6 @@
 import { type Adapter, lawNames, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { type SoundVariant, soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { type SoundVariant, variantsUnder, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { memoized } from '../../model/util/memo.ts';
@@ -86,7 +86,7 @@ function variantsFor(profile: Profile, property: Property, kind: string): readon
   if (isRelease(profile)) return [];
   const isConvention = basisOf(property, kind)?.is === 'convention';
   const page = property.clauses[0]?.[0] ?? '';
-  return soundVariants
+  return variantsUnder(profile)
     .filter(({ clauses, differs }) => clauses[0]?.startsWith(page) && !(isConvention && differs !== undefined))
     .filter((variant) => (variant.profile?.schedulerIntervalMs ?? 0) <= Limits.slowestRoundMs(profile))
     .filter((variant) => (variant.profile?.cloneDurationMs ?? 0) < profile.cloneTimeoutMinMs)

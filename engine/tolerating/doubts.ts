@@ -1,19 +1,4 @@
-import { isConclusive } from '../../properties/questions/index.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
-import type { FailureKind } from '../search/finding.ts';
-import type { Campaign } from './terms.ts';
-
-/**
- * Whether a failure must come again before it counts. Where time passes by itself, looks at different moments can show what never was;
- * but hardly twice.
- */
-export function mustComeAgain(
-  { adapter, properties }: Pick<Campaign, 'adapter' | 'properties'>,
-  { property: id, kind }: FailureKind,
-): boolean {
-  const property = properties.find((each) => each.id === id);
-  return !adapter.capabilities.has('virtualTime') && property !== undefined && !isConclusive(property, kind);
-}
 
 /** A failure in doubt, after one more run that has shown it again, or not. */
 export function afterRun(found: ScenarioFinding, hasShown: boolean): ScenarioFinding {
@@ -21,15 +6,22 @@ export function afterRun(found: ScenarioFinding, hasShown: boolean): ScenarioFin
 }
 
 /** The failures of a campaign that have not come again. */
-export function unconfirmedIn({
+export function unconfirmedIn<Found extends Pick<Counterexample, 'unconfirmed'>>({
   setAside = [],
 }: {
-  readonly setAside?: readonly Counterexample[];
-}): readonly Counterexample[] {
+  readonly setAside?: readonly Found[];
+}): readonly Found[] {
   return setAside.filter(({ unconfirmed }) => unconfirmed === true);
 }
 
 /** Whether an unconfirmed failure never had the chance to come again. Nobody knows what it is, so it forbids a certificate. */
-export function isUntried({ unconfirmed, repetition }: Counterexample): boolean {
+export function isUntried({ unconfirmed, repetition }: Pick<Counterexample, 'unconfirmed' | 'repetition'>): boolean {
   return unconfirmed === true && repetition?.runs === 0;
+}
+
+/** What a failure says, with how seldom it showed where it did not show again. */
+export function reasonOf({ message, repetition, shrinkExecutions }: Omit<Counterexample, 'evidence'>): string {
+  if (repetition === undefined || repetition.failures > 0 || shrinkExecutions > 0) return message;
+  const { runs } = repetition;
+  return runs === 0 ? `seen once, and not run again: ${message}` : `seen in 1 of ${runs + 1} runs: ${message}`;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Capability } from '../../adapters/adapter.ts';
 import type { Counterexample } from '../running/findings.ts';
+import { recordOf } from '../search/evidence/records.ts';
 import type { Deviations, KnownDeviation } from '../tolerating/deviation.ts';
 import { judgedWithList } from './deviations.ts';
 import type { CampaignResult, PropertyResult } from './types.ts';
@@ -31,10 +32,15 @@ function campaign(kinds: readonly string[], rest: readonly PropertyResult[] = [p
     runs: 100,
     commands: 15_000,
   } as const;
-  const leaking = property('SL-4', { verdict: kinds.length > 0 ? 'fail' : 'pass' });
+  const passingSlots = property('SL-4', {});
+  const records = [passingSlots, ...rest].map((each) => ({
+    ...recordOf(each.id, each),
+    ...(each.unable && { unable: each.unable }),
+  }));
   return {
     ...head,
-    properties: [leaking, ...rest],
+    records,
+    properties: [passingSlots, ...rest],
     counterexamples: kinds.map((kind) => counterexample('SL-4', kind)),
   };
 }
@@ -174,7 +180,8 @@ test('no habit is expected to show on a running cluster, however long the run', 
 });
 
 test('a law that the target does not answer is excused only by a listed inability, which excuses no other property', () => {
-  const unanswered = (id: string) => campaign([], [property(id, { verdict: 'unknown', reason: 'no such function' })]);
+  const unanswered = (id: string) =>
+    campaign([], [property(id, { verdict: 'unknown', reasonId: id === 'WQ-4' ? 'unanswered' : 'limit' })]);
   const listed = known([], [{ capabilities: ['laws'], reason: 'it answers only some' }]);
   expect(judged(unanswered('WQ-4'), listed)).toEqual(['conforms']);
   expect(judged(unanswered('WQ-4'), known([]))).toEqual(['unknown']);

@@ -1,8 +1,11 @@
-import { subjectDefinitions } from '../../properties/subjects.ts';
 import type { ExposedBug, Goal, Obstacle } from '../scenarios/fixed/definition.ts';
+import { notJudged, waived } from '../search/evidence/records.ts';
+import type { RecordWithLack } from './records.ts';
 
 /** What became of one goal of a fixed scenario. It was reached unless it has a `reason`. */
-export interface GoalResult extends Omit<Goal, 'exposes'>, Partial<Obstacle> {
+export interface GoalResult extends Omit<Goal, 'id' | 'exposes'>, Partial<Obstacle> {
+  /** Released files lack it. */
+  readonly id?: string | undefined;
   readonly scenario: string;
   readonly exposes: readonly Omit<ExposedBug, 'mutants'>[];
   /** The baseline misses it for the same reason, and fails these properties on the way. */
@@ -22,33 +25,28 @@ export function areSettled(goals: readonly GoalResult[] = []): boolean {
   return goals.length > 0 && goals.every(({ isOutOfTime }) => !isOutOfTime);
 }
 
-/** It is `tolerated` if the baseline gets no further than the target. */
-type Undecided = Obstacle & { readonly tolerated?: true };
-
-/**
- * Why the fixed scenarios have not decided a main promise; undefined when they have, and for any other property.
- *
- * @param goals undefined for work that was stored before there were fixed scenarios, which keeps its verdict.
- */
-export function whyUndecided(id: string, goals: readonly GoalResult[] | undefined): Undecided | undefined {
-  if (goals === undefined || !Object.values(subjectDefinitions).some(({ main }) => main.includes(id))) return undefined;
-  const own = goals.filter(({ decides }) => decides.includes(id));
-  if (own.length === 0) return { reason: 'its fixed scenarios were not part of this run' };
-  const missed = own.filter(({ reason, isOptional }) => reason !== undefined && isOptional !== true);
-  const blocked = obstacleOf(missed.filter(({ missedByBaseline }) => missedByBaseline));
-  return (
-    obstacleOf(missed.filter(({ missedByBaseline }) => !missedByBaseline)) ??
-    (blocked && { ...blocked, tolerated: true })
-  );
+/** A promise does not pass while one of its goals is missed. That is waived where the baseline gets no further than the target. */
+export function goalRecords(id: string, goals: readonly GoalResult[]): readonly RecordWithLack[] {
+  const missed = goals.filter((goal) => goal.decides.includes(id) && goal.reason !== undefined && !goal.isOptional);
+  const [blocked, own] = [
+    missed.filter((goal) => goal.missedByBaseline),
+    missed.filter((goal) => !goal.missedByBaseline),
+  ];
+  return [...missedRecords(id, own), ...missedRecords(id, blocked).map(waived)];
 }
 
-function obstacleOf(missed: readonly GoalResult[]): Obstacle | undefined {
+function missedRecords(id: string, missed: readonly GoalResult[]): readonly RecordWithLack[] {
   // A user may excuse a missing command, which must not excuse another obstacle with it.
-  const other = missed.find(({ unable }) => unable === undefined);
-  if (other !== undefined) return { reason: `not shown: ${other.situation}; ${other.reason}` };
-  const [first] = missed;
+  const told = missed.find(({ unable }) => unable === undefined) ?? missed[0];
+  if (told === undefined) return [];
+  // Another scenario may well have shown the situation of one that has not run.
+  const what = told.isOutOfTime ? 'not all of its scenarios have run:' : `not shown: ${told.situation};`;
+  if (told.unable === undefined) return [notJudged(id, 'not-reached', `${what} ${told.reason}`)];
   const unable = [...new Set(missed.flatMap((each) => each.unable ?? []))];
-  return first && { reason: `not shown: ${first.situation}; ${first.reason}. Add ${unable.join(', ')}`, unable };
+  const otherwise = unable.includes('createTable')
+    ? ". A system without tables declares groups: 'one' in its design"
+    : '';
+  return [{ ...notJudged(id, 'not-reached', `${what} ${told.reason}. Add ${unable.join(', ')}${otherwise}`), unable }];
 }
 
 /** The bugs that the reached goals of these promises would have exposed, by a property that has passed. */

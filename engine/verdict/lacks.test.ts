@@ -5,6 +5,7 @@ import { properties, propertiesOf } from '../../properties/catalog.ts';
 import { idsWithPrerequisites } from '../../properties/prerequisites.ts';
 import { type Suite, subjectNames, suites } from '../../properties/questions/index.ts';
 import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { judgedWithList } from './deviations.ts';
 import { emptyTotals, resultOf, type Totals } from './result.ts';
 import { sumOf, tallyOf } from './tally.ts';
 
@@ -67,4 +68,26 @@ test('balancing by itself excuses what a target lacks, but no main promise and n
   expect(verdictOf(['balancing'], 'LB-10', { unshown: ['moves'], commands: 10_000 })).toBe('unknown');
   const handPicked = all.filter(({ id }) => id === 'LB-1' || id === 'LB-8');
   expect(verdictOf(['balancing'], '', {}, handPicked)).toBe('unknown');
+});
+
+test('a known deviation does not excuse a limit of the kit, which could hide another failure of its property', () => {
+  const adapter = { target: 'mine', capabilities: new Set(allCapabilities) };
+  const own = properties.filter(({ id }) => id === 'DU-1' || id === 'WQ-3');
+  const campaign = { adapter, profile: profiles['documented-3.4'], suites, properties: own, seed: 1, runs: 1 };
+  const failure = { property: 'DU-1', kind: 'lost', message: 'a row is lost', clauses: [] };
+  const origin = { evidence: { form: 'law', calls: [] }, foundCommands: 1, foundRun: 1, shrinkExecutions: 0 } as const;
+  const seen = { ...emptyTotals(), exercised: new Map([['WQ-3', 1]]), counterexamples: [{ ...failure, ...origin }] };
+  const list = {
+    profile: 'documented-3.4',
+    deviations: [{ property: 'DU-1', kinds: ['lost'], reason: 'known' }],
+    unable: [],
+  };
+  const verdictWith = (unanswered: Totals['unanswered']) =>
+    judgedWithList(resultOf(campaign, { ...seen, unanswered }), list, {
+      ...adapter,
+      today: '2026-01-01',
+      complete: true,
+    }).verdict;
+  expect(verdictWith(new Map())).toBe('conforms');
+  expect(verdictWith(new Map([['DU-1', 'too many commands overlapped']]))).toBe('unknown');
 });

@@ -1,11 +1,10 @@
-/** Applies a list of known deviations to a search on a target with its own kind of case. */
+/** Marks the findings that a list of known deviations tolerates, on a target with its own kind of case. */
 
 import { asListed, type CaseOccurrence, occurrenceOf } from '../search/cases/listed.ts';
 import { type CaseFinding, type CaseResult, occurrencesIn, propertiesBrokenBy } from '../search/cases/result.ts';
-import type { CaseProperty } from '../search/cases/verdict.ts';
-import { type Deviations, holding, type JudgedDeviations, type Shown } from '../tolerating/deviation.ts';
+import { type Deviations, holding, type Shown } from '../tolerating/deviation.ts';
 import { isTolerated } from '../tolerating/tolerate.ts';
-import { judgedEntries } from './entries.ts';
+import type { AppliedList } from './entries.ts';
 
 /** A list on the day on which it is applied. */
 export interface DatedList {
@@ -17,13 +16,15 @@ export interface DatedList {
 /** Capabilities are those of the model's commands, and such a target has none of them. */
 const capabilities = new Set<never>();
 
-function shownBy({ property, kind, facts }: CaseOccurrence): Shown {
-  return { property, kind, circumstances: [facts] };
+/** The failure as that of each fault that may have caused it. */
+function shownBy({ property, kind, facts, otherFaults = [] }: CaseOccurrence): readonly Shown[] {
+  const readings = [facts, ...otherFaults.map((fault) => ({ ...facts, fault }))];
+  return readings.map((each) => ({ property, kind, circumstances: [each] }));
 }
 
 /** Whether an entry that holds on that day names a failure. */
 export function isListed({ list, today }: DatedList, occurrence: CaseOccurrence): boolean {
-  return isTolerated(holding(list, capabilities, today), shownBy(occurrence));
+  return shownBy(occurrence).some((shown) => isTolerated(holding(list, capabilities, today), shown));
 }
 
 /** A known finding has one kind and one set of facts, but may have broken several properties. */
@@ -56,19 +57,13 @@ export function markedByList<Case>(result: CaseResult<Case>, dated: DatedList | 
 }
 
 /**
- * What became of the entries of the list.
+ * What the entries of the list are held against.
  * @param complete whether the search has ended, and was no shard or selection of scenarios.
  */
-export function judgedCaseList(
-  { list, today }: DatedList,
-  result: CaseResult,
-  properties: readonly CaseProperty[],
-  complete: boolean,
-): JudgedDeviations {
+export function appliedTo(result: CaseResult, dated: DatedList, complete: boolean): AppliedList {
   const known = result.findings.filter(({ status }) => status === 'known').flatMap(occurrencesOf);
-  const failures = [...known, ...occurrencesIn(result)].map(shownBy);
+  const failures = [...known, ...occurrencesIn(result)].flatMap(shownBy);
   // A search that was cut short refutes nothing.
   const runs = result.bailed || result.interrupted ? 0 : (result.totals?.scenarios ?? result.runs);
-  const shown = { properties, failures, unconfirmed: [], runsFor: () => runs };
-  return { ...judgedEntries(list.deviations, shown, { today, complete, capabilities }), notJudged: [] };
+  return { ...dated, complete, capabilities, failures, runsFor: () => runs };
 }

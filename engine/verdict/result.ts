@@ -1,33 +1,28 @@
+/** Turns what the scenarios of a campaign have gathered into records and findings, and has them judged. */
+
+import type { Adapter } from '../../adapters/adapter.ts';
+import { designOf } from '../../model/design.ts';
 import { holdsIn } from '../../model/editions.ts';
 import { isBreakdown, noBreakdown } from '../../properties/breakdown.ts';
 import { isListedFor } from '../../properties/incidents.ts';
 import { type Lack, lackFor, lackText } from '../../properties/prerequisites.ts';
 import { isSafety, losesRows, missingFor, type Property } from '../../properties/questions/index.ts';
 import { type RowKind, rowDefinitions } from '../../properties/rowKinds.ts';
-import { baseSuitesOf, demandOn, isInSuites } from '../../properties/subjects.ts';
+import { baseSuitesOf, demandOn, isInSuites, isWaivedBy, subjectDefinitions } from '../../properties/subjects.ts';
 import type { Counterexample, ScenarioFinding } from '../running/findings.ts';
 import { overlapCoverage } from '../running/overlaps.ts';
 import { sourcesOf } from '../scenarios/walking/plan.ts';
 import type { EarlyEnd, Interruption } from '../search/budget.ts';
-import { fold } from '../search/evidence/fold.ts';
-import {
-  checked,
-  notJudged,
-  type PromiseRecord,
-  promised,
-  standingOf,
-  violated,
-  waived,
-} from '../search/evidence/records.ts';
-import { reasonOf } from '../shrinking/repetition.ts';
-import { isUntried, unconfirmedIn } from '../tolerating/doubts.ts';
+import { checked, notJudged, promised, waived } from '../search/evidence/records.ts';
+import { unconfirmedIn } from '../tolerating/doubts.ts';
 import { basisOfFinding, levelIn } from '../tolerating/notes.ts';
 import { joined } from '../tolerating/occurrences.ts';
 import type { Campaign } from '../tolerating/terms.ts';
 import { accuses, tolerate } from '../tolerating/tolerate.ts';
-import { type GoalResult, whyUndecided } from './goals.ts';
-import type { CampaignResult, PropertyResult, RaceCount, Reach } from './types.ts';
-import { overallVerdict } from './verdict.ts';
+import { type GoalResult, goalRecords } from './goals.ts';
+import { judged, notEnded, type PropertyHead } from './judge.ts';
+import type { RecordWithLack } from './records.ts';
+import type { CampaignResult, RaceCount, Reach } from './types.ts';
 
 /** What a campaign has gathered so far. */
 export interface Totals extends EarlyEnd {
@@ -83,17 +78,19 @@ export function resultOf(
   );
   const counterexamples = all.filter((each) => accuses(options, each));
   const setAside = all.filter((each) => !counterexamples.includes(each)).map((each) => withRule(options, each));
-  const properties = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
-    propertyResult(options, { ...totals, counterexamples }, setAside, each),
+  const listed = listedOf(options, [...counterexamples, ...unconfirmedIn({ setAside })]).map((each) =>
+    evidenceOn(options, { ...totals, counterexamples }, setAside, each),
   );
   const { coverage } = totals;
-  const result: Omit<CampaignResult, 'verdict'> = {
+  return judged({
     target: options.adapter.target,
     profile: options.profile.name,
+    ...(options.profile.design && { design: options.profile.design }),
     seed: options.seed,
     runs: totals.runs,
     commands: totals.commands,
-    properties,
+    properties: listed.map(({ head }) => head),
+    records: listed.flatMap(({ records }) => records),
     counterexamples,
     ...(setAside.length === 0 ? {} : { setAside }),
     ...(totals.unjudged.size === 0 ? {} : { unjudged: Object.fromEntries([...totals.unjudged].sort()) }),
@@ -105,8 +102,7 @@ export function resultOf(
     ...(totals.races !== undefined && { races: totals.races }),
     ...(totals.goals && { goals: totals.goals }),
     ...account,
-  };
-  return { verdict: overallVerdict(result), ...result };
+  });
 }
 
 function withLoss({ properties }: Campaign, counterexample: Counterexample): Counterexample {
@@ -131,7 +127,7 @@ function withAllOccurrences(counterexample: Counterexample, { found }: Totals): 
 }
 
 /** The properties that a result lists. Safety beyond the chosen suites is only watched: it is not certified, and told of when it fails. */
-export function listedOf(
+function listedOf(
   { adapter, properties, suites, profile }: Pick<Campaign, 'adapter' | 'properties' | 'suites' | 'profile'>,
   counterexamples: readonly Counterexample[],
 ): readonly Property[] {
@@ -144,13 +140,15 @@ export function listedOf(
   return counterexamples.some(isBreakdown) ? [noBreakdown, ...listed] : listed;
 }
 
-function propertyResult(
+/** What the scenarios have shown of a property, apart from its findings. */
+function evidenceOn(
   options: Campaign,
   totals: Totals,
   setAside: readonly Counterexample[],
   property: Property,
-): PropertyResult {
-  const { id, title, clauses, suite } = property;
+): { readonly head: PropertyHead; readonly records: readonly RecordWithLack[] } {
+  const { id, clauses, suite } = property;
+  const title = property.titleFor?.(designOf(options.profile)) ?? property.title;
   const exercised = totals.exercised.get(id) ?? 0;
   const own = setAside.filter((each) => each.property === id);
   const notes = own
@@ -160,34 +158,26 @@ function propertyResult(
         ? []
         : [{ kind, message, basis, ...(stacks && { stacks }), ...(needsShortTimings && { needsShortTimings }) }],
     );
-  const [unconfirmed] = unconfirmedIn({ setAside: own });
   const skipped = mostFrequentFirst(totals, id);
-  const demand = demandOn(property, options.suites, options.properties, options.only);
-  const due = promised(id, whyVacuous(options, totals, property));
-  const records: readonly RecordWithLack[] = [
-    ...failureRecords(totals, id, own),
-    ...[due, ...obstacleRecords(options, totals, property, exercised + notes.length)].map((record) =>
-      totals.interrupted === undefined && isExcused(record, demand) ? waived(record) : record,
-    ),
-    ...checked(id, exercised + notes.length),
-  ];
-  const record: RecordWithLack = fold(records).promises.get(id) ?? due;
-  return {
+  const demand = isWaivedBy(options.profile, id)
+    ? 'optional'
+    : demandOn(property, options.suites, options.properties, options.only);
+  const hasFailed = totals.counterexamples.some((each) => each.property === id);
+  // A failure may well have caused the other obstacles. Only a limit of the kit could hide a further failure behind a tolerated one.
+  const obstacles = obstacleRecords(options, totals, property, exercised + notes.length).filter(
+    ({ reasonId }) => !hasFailed || reasonId === 'limit',
+  );
+  const due = [promised(id, whyVacuous(options, totals, property)), ...obstacles].map((record) =>
+    totals.interrupted === undefined && isExcused(record, demand) ? waived(record) : record,
+  );
+  const head: PropertyHead = {
     ...{ id, title, clauses, level: levelIn(options, property), suite, exercised },
-    ...(unconfirmed === undefined
-      ? {}
-      : { unconfirmed: true, reason: `a failure did not come again: ${unconfirmed.message}` }),
-    ...standingOf(record),
-    ...(record.unable && { unable: record.unable }),
-    ...(record.unshown && { unshown: record.unshown }),
     ...(demand === 'main' && { isMain: true }),
     ...(skipped.length === 0 ? {} : { skipped: Object.fromEntries(skipped) }),
     ...(notes.length === 0 ? {} : { notes }),
   };
+  return { head, records: [...due, ...checked(id, exercised + notes.length)] };
 }
-
-/** A record, with what the target lacks for its promise. */
-type RecordWithLack = PromiseRecord & Pick<PropertyResult, 'unable' | 'unshown'>;
 
 /** Whether the chosen subjects can do without a property that was not checked. */
 function isExcused({ unable, unshown }: RecordWithLack, demand: ReturnType<typeof demandOn>): boolean {
@@ -198,26 +188,6 @@ function mostFrequentFirst({ skipped }: Totals, id: string): readonly (readonly 
   return [...(skipped.get(id) ?? [])].sort(
     ([one, often], [other, times]) => times - often || one.localeCompare(other, 'en'),
   );
-}
-
-function apologyFor({ soundSystem, kind, message, foundRun }: Counterexample): string {
-  return `the kit is at fault, not the target: the conforming implementation ${soundSystem} fails alike (run ${foundRun}, ${kind}: ${message})`;
-}
-
-/** The violations, the clearest first, and the failures of which nobody knows yet whether they count. */
-function failureRecords(
-  { counterexamples }: Totals,
-  id: string,
-  setAside: readonly Counterexample[],
-): readonly PromiseRecord[] {
-  const isClear = (each: Counterexample): number => Number(reasonOf(each) === each.message);
-  const broken = counterexamples.filter(({ property }) => property === id);
-  const falseAlarms = setAside.filter(({ toleratedBy }) => toleratedBy?.rule === 'false alarm');
-  return [
-    ...broken.toSorted((one, other) => isClear(other) - isClear(one)).map((each) => violated(id, reasonOf(each))),
-    ...setAside.filter(isUntried).map((each) => notJudged(id, 'untried', reasonOf(each))),
-    ...falseAlarms.map((each) => notJudged(id, 'false-alarm', apologyFor(each))),
-  ];
 }
 
 function lacking(id: string, lack: Lack): RecordWithLack {
@@ -247,14 +217,19 @@ function obstacleRecords(
     (kind) => exercised > 0 || totals.commands >= rowDefinitions[kind].within * baseSuitesOf(suites).length,
   );
   const lack = lackFor(property, { capabilities: adapter.capabilities, unshown }, exercised > 0);
-  const undecided = whyUndecided(id, totals.goals);
-  if (undecided === undefined) return lack === undefined ? [] : [lacking(id, lack)];
-  const missed = {
-    ...notJudged(id, 'not-reached', undecided.reason),
-    ...(undecided.unable && { unable: undecided.unable }),
-    ...(lack?.unshown.length && { unshown: lack.unshown }),
-  };
-  return [undecided.tolerated ? waived(missed) : missed];
+  const missed = missedGoals(id, totals.goals);
+  if (missed.length === 0) return lack === undefined ? [] : [lacking(id, lack)];
+  return missed.map((record) => ({ ...record, ...(lack?.unshown.length && { unshown: lack.unshown }) }));
+}
+
+/**
+ * Only the main promises have fixed scenarios.
+ * @param goals undefined for work that was stored before there were any, which keeps its verdict.
+ */
+function missedGoals(id: string, goals: Totals['goals']): readonly RecordWithLack[] {
+  if (goals === undefined || !Object.values(subjectDefinitions).some(({ main }) => main.includes(id))) return [];
+  if (goals.some(({ decides }) => decides.includes(id))) return goalRecords(id, goals);
+  return [notJudged(id, 'not-reached', 'its fixed scenarios were not part of this run')];
 }
 
 /** What is said of a property if it had nothing to check. */
@@ -267,4 +242,21 @@ function whyVacuous({ adapter }: Campaign, totals: Totals, property: Property): 
   return usual === undefined
     ? 'not exercised by any scenario; give the run more --runs or --time'
     : `the preconditions never held; the most frequent reason: ${usual[0]}`;
+}
+
+/** What a campaign that still runs would give if it ended now: what has failed has failed, and about the rest nothing is known. */
+export function interimResult(
+  options: Campaign & { readonly baseline?: Pick<Adapter, 'target'> | undefined },
+  { runs, commands, counterexamples }: Pick<CampaignResult, 'runs' | 'commands' | 'counterexamples'>,
+): CampaignResult {
+  const properties = listedOf(options, counterexamples).map(({ id, title, clauses, level, suite }) => {
+    const exercised = Number(counterexamples.some(({ property }) => property === id));
+    return { id, title, clauses, level, suite, exercised };
+  });
+  return judged({
+    ...{ target: options.adapter.target, profile: options.profile.name, seed: options.seed, runs, commands },
+    ...(options.profile.design && { design: options.profile.design }),
+    ...{ properties, records: notEnded(properties), counterexamples },
+    ...(options.baseline && { baseline: { target: options.baseline.target } }),
+  });
 }

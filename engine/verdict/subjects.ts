@@ -1,7 +1,7 @@
 import { type SubjectName, subjectNames } from '../../properties/questions/index.ts';
-import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { isInSuites, isWaivedBy, subjectDefinitions } from '../../properties/subjects.ts';
 import { bugsExposed } from './goals.ts';
-import type { CampaignResult, PropertyResult } from './types.ts';
+import type { PropertyResult, RunResult, SubjectScope } from './types.ts';
 
 /** `known`: nothing has failed but known deviations. `unknown`: a main promise was not checked. `not checked`: it was not part of the run. */
 export const subjectVerdicts = ['pass', 'fail', 'known', 'unknown', 'not checked'] as const;
@@ -22,21 +22,40 @@ export interface SubjectResult {
   readonly wouldCatch?: readonly string[];
 }
 
-/** The verdict on each of the five subjects. */
-export function subjectResults({
-  properties,
-  goals = [],
-}: Pick<CampaignResult, 'properties' | 'goals'>): readonly SubjectResult[] {
-  return subjectNames.map((subject) => {
-    const own = partOf(subject, properties);
+type Judged = Pick<RunResult, 'properties' | 'goals' | 'scopes' | 'design'>;
+
+/** The verdict on each subject. Scenarios of the model have all five. */
+export function subjectResults(result: Judged): readonly SubjectResult[] {
+  return scopesOf(result).map(({ subject, own: ids, main, notSelected = [] }) => {
+    const own = result.properties.filter(({ id }) => ids.includes(id));
     const checked = own.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
     const failed = checked.filter(({ verdict, tolerated }) => verdict === 'fail' && !tolerated).map(({ id }) => id);
-    const unchecked = subjectDefinitions[subject].main.filter((id) => !checked.some((each) => each.id === id));
-    const counts = { properties: own.length, checked: checked.length, failed, unchecked };
+    const unchecked = main.filter((id) => !checked.some((each) => each.id === id));
+    const counts = { properties: new Set([...ids, ...notSelected]).size, checked: checked.length, failed, unchecked };
     const passed = own.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
-    const wouldCatch = bugsExposed(goals, subjectDefinitions[subject].main, passed);
-    return { subject, verdict: subjectVerdict(own, counts), ...counts, ...(wouldCatch.length > 0 && { wouldCatch }) };
+    const wouldCatch = bugsExposed(result.goals ?? [], main, passed);
+    const isPart = notSelected.length > 0 || (unchecked.length > 0 ? own : checked).length === 0;
+    const verdict = failed.length > 0 ? 'fail' : isPart ? 'not checked' : verdictWithout(unchecked, checked);
+    return { subject, verdict, ...counts, ...(wouldCatch.length > 0 && { wouldCatch }) };
   });
+}
+
+/** The verdict on a whole subject that has no violation. */
+function verdictWithout(unchecked: readonly string[], checked: readonly PropertyResult[]): SubjectResult['verdict'] {
+  if (unchecked.length > 0) return 'unknown';
+  return checked.some(({ verdict }) => verdict === 'fail') ? 'known' : 'pass';
+}
+
+/** Which properties of a run belong to each of its subjects. */
+export function scopesOf({ properties, scopes, ...designed }: Judged): readonly SubjectScope[] {
+  const scopeOf = (subject: SubjectName): SubjectScope => {
+    return {
+      subject,
+      own: partOf(subject, properties).map(({ id }) => id),
+      main: subjectDefinitions[subject].main.filter((id) => !isWaivedBy(designed, id)),
+    };
+  };
+  return scopes ?? subjectNames.map(scopeOf);
 }
 
 /** Subjects share properties. One that the run has only met through those of another was not part of it. */
@@ -46,15 +65,4 @@ function partOf(subject: SubjectName, properties: readonly PropertyResult[]): re
   const isCovered = (other: SubjectName): boolean =>
     subjectDefinitions[other].main.every((id) => properties.some((each) => each.id === id));
   return own.every((each) => isInSuites(each, others.filter(isCovered))) ? [] : own;
-}
-
-/** The verdict on a subject with these properties. */
-export function subjectVerdict(
-  own: readonly Pick<PropertyResult, 'verdict'>[],
-  { failed, unchecked }: Pick<SubjectResult, 'failed' | 'unchecked'>,
-): SubjectResult['verdict'] {
-  if (own.length === 0) return 'not checked';
-  if (failed.length > 0) return 'fail';
-  if (unchecked.length > 0) return 'unknown';
-  return own.some(({ verdict }) => verdict === 'fail') ? 'known' : 'pass';
 }

@@ -1,5 +1,6 @@
 import type { Capability, Stack } from '../../adapters/adapter.ts';
-import type { Basis, Level, Suite, Verdict } from '../../properties/questions/index.ts';
+import type { Departures } from '../../model/design.ts';
+import type { Basis, Level, SubjectName, Suite, Verdict } from '../../properties/questions/index.ts';
 import type { RowKind } from '../../properties/rowKinds.ts';
 import type { Counterexample, LastingHarm, ScenarioFinding } from '../running/findings.ts';
 import type { OverlapCoverage } from '../running/overlaps.ts';
@@ -9,6 +10,7 @@ import type { ReasonId } from '../search/evidence/records.ts';
 import type { FailureKind } from '../search/finding.ts';
 import type { JudgedDeviations } from '../tolerating/deviation.ts';
 import type { GoalResult } from './goals.ts';
+import type { RecordWithLack } from './records.ts';
 import type { SessionAccount } from './sessionAccount.ts';
 
 /** How many scenarios were run for races, beside the usual runs. */
@@ -18,20 +20,46 @@ export interface RaceCount {
   readonly overlapped: number;
 }
 
-export interface CampaignResult {
+/** A finding as the verdict knows it, whatever case shows it. */
+export interface RunFinding extends Omit<Counterexample, 'evidence'> {
+  /** The other properties that its cause has broken. */
+  readonly alsoBreaks?: readonly string[] | undefined;
+}
+
+/** Which properties of a run belong to a subject. */
+export interface SubjectScope {
+  readonly subject: SubjectName;
+  readonly own: readonly string[];
+  /** The subject does not pass without these. */
+  readonly main: readonly string[];
+  /** The user has left these out, wholly or in part. */
+  readonly notSelected?: readonly string[];
+}
+
+/** What a search on scenarios of the model has shown. */
+export type CampaignResult = RunResult<Counterexample>;
+
+/** What a search on any target has shown, with its verdict. */
+export interface RunResult<Found extends RunFinding = RunFinding> {
   /** Never `conforms` with a `baseline`, which shows only that the target is no worse: see `baseline.verdict`. */
   readonly verdict: 'conforms' | 'violates' | 'unknown';
   /** The version of the kit that has run the scenarios, if that is an earlier one whose shards were merged. */
   readonly checkedBy?: string | undefined;
   readonly target: string;
   readonly profile: string;
+  /** Where the target has declared that it differs from StarRocks. It was judged by that design. */
+  readonly design?: Departures;
   readonly seed: number;
   readonly runs: number;
   readonly commands: number;
   readonly properties: readonly PropertyResult[];
-  readonly counterexamples: readonly Counterexample[];
+  /** What is known of the promises apart from the findings. The result can be judged again from these, such as by a list. */
+  readonly records?: readonly RecordWithLack[];
+  /** Absent where the subjects have the properties of the catalog. */
+  readonly scopes?: readonly SubjectScope[];
+  readonly counterexamples: readonly Found[];
   /** Failures that are not held against the target: notes, unconfirmed ones, false alarms of the kit, and those of subjects that were not judged. */
-  readonly setAside?: readonly Counterexample[];
+  readonly setAside?: readonly Found[];
   /** How many subjects each known deviation has left unjudged, by its name. */
   readonly unjudged?: Readonly<Record<string, number>>;
   /** Which events have happened during which activities; only on a stepped frontend with replicas. */

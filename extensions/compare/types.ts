@@ -244,7 +244,7 @@ export interface CodeChange {
   readonly noneTried?: true;
   /** The code of the kit's five subjects has changed, and by that count none of those changes was tried. */
   readonly subjectsUntried?: true;
-  /** The methods of whose changed conditions, loops and look-ups none was tried, and the unmeasured files of the subjects. */
+  /** The methods of whose changes none was tried, and the unmeasured files of the subjects. */
   readonly unchecked?: readonly UncheckedCode[];
 }
 

@@ -17,12 +17,12 @@ export function isNoneTried(methods: readonly MethodCoverage[]): boolean {
 }
 
 /**
- * The methods that decide something anew, and of whose changed decisions none was tried. What was tried in another
- * method says nothing about those. Other edits, such as a parameter that is passed on, share the evidence of the whole change.
+ * The methods of whose changed decisions none was tried or, if they have none, of whose changed lines none ran. What
+ * was tried in another method says nothing about those.
  */
 export function uncheckedMethods(methods: readonly MethodCoverage[]): readonly UncheckedCode[] {
   return [...grouped(methods, ({ file, method }) => `${file} ${method}`).values()]
-    .filter((sides) => sides.some(decides) && isNoneTried(sides) && !ranAtMostAtStart(sides))
+    .filter((sides) => sides.some(({ lines }) => lines.length > 0) && isNoneTried(sides) && !ranAtMostAtStart(sides))
     .map((sides) => ({
       name: sides[0].method,
       ...(sides.some(({ isOfSubjects }) => isOfSubjects) && { isOfSubjects: true }),

@@ -308,6 +308,10 @@ export const durations = {
     longestHoldMs: (settleMs: number) => settleMs / 15,
     /** Random scenarios gain more from many faults than from long ones. */
     randomWaitMs: (settleMs: number) => Math.ceil(Math.min(1000, settleMs / 20)),
+    /** A store that may lose the writes of some time saves at least that often. The table tests the longer budgets. */
+    savingCycleMs: (lostMs: number) => Math.min(1.2 * lostMs, 5000),
+    /** A fault comes at the latest so long after a compaction has begun. */
+    amidCompactionMs: (settleMs: number) => Math.ceil(Math.min(1000, settleMs / 10)),
     /** Idle links carry little, and a system needs time to act on their silence. */
     shortCutMs: 2000,
     /** A server first uses up the files that it has allocated in advance. */
@@ -397,6 +401,47 @@ export const durations = {
     usualTimeMs: 900_000,
     /** After a violation, each failure costs a new cluster and a long wait, and cannot change the verdict any more. */
     afterViolationMs: 270_000,
+  },
+
+  /** Simulated runs. All but the last two are simulated time. */
+  simulation: {
+    /** For so long, a wait reads only the node that is behind. */
+    singleReadsMs: (settleMs: number) => settleMs / 2,
+    /** Between two bursts, a client rests for up to this long. */
+    idleMs: (settleMs: number) => settleMs / 2,
+    /** The same for a store with a budget, whose stalls and losses must be timed closely. */
+    steadyMs: 160,
+    /** A client rests for up to this long after so many earlier failures. Several writers still try within an election timeout. */
+    backOffMs: (failures: number) => Math.min(800, 100 * failures),
+    /** No pause within a burst is longer, however slow the store is. */
+    longestPauseMs: 100,
+    /** Nothing is timed by a wait, and each try costs processor time, so its pauses grow quickly. */
+    pollPauseMs: (spentMs: number) => Math.min(500, 25 + spentMs / 2),
+    /** A long outage. Each simulated second costs its heartbeats. */
+    longMs: (settleMs: number) => Math.min(settleMs, 20_000),
+    /** A wait in a random scenario, in which an election can begin or end. */
+    randomWaitMs: (settleMs: number) => Math.ceil(Math.min(2000, settleMs / 6)),
+    /** A wait in which a store notices a fault, and elects. */
+    electionMs: (settleMs: number) => Math.ceil(Math.min(3000, settleMs / 5)),
+    /** A wait under stalling links, with room for several elections. */
+    turbulentMs: (settleMs: number) => Math.min(6000, settleMs),
+    /** From less than a heartbeat to more than an election, for common timers. */
+    delaysMs: [20, 100, 400, 1500],
+    /** Delays under which an election still ends, although its messages overtake each other. */
+    jittersMs: [60, 150, 300],
+    /** A stall should sometimes outlast an election timeout. */
+    stallsMs: [300, 800, 1500],
+    slowDisksMs: [10, 50, 250],
+    /** A start takes dozens of file operations, and a driver may wait for it. */
+    slowestDiskMs: (settleMs: number) => Math.ceil(settleMs / 20),
+    /** Beyond a timeout, a lease and a session. */
+    jumpsMs: [500, 10_000, 3_600_000],
+    /** How long a crash waits for its file operation. An election should fit in. */
+    aimMs: (settleMs: number) => Math.min(1000, settleMs / 4),
+    /** A default run goes on until it has used this much processor time on each core. */
+    processorMs: 17_000,
+    /** Code that computes for this long without letting the event loop turn is taken to loop for ever. */
+    endlessMs: 10_000,
   },
 
   /** The measurement of what faults cost. */

@@ -21,11 +21,14 @@ export type Equipment = 'network' | 'disks';
 /** Programs that only stand for one that runs elsewhere. */
 const remoteControls = ['docker', 'docker-compose', 'podman', 'nerdctl', 'kubectl', 'ssh'];
 
+/** What faults need of a disk, real or simulated. */
+export type NodeDisk = Pick<Disk, 'sync' | 'cutPower' | 'fill' | 'free' | 'wipe' | 'close'>;
+
 /** A node, or a further server or folder of the driver. */
 export interface Member {
   readonly processes: HostedProcesses;
   readonly folder: string;
-  readonly disk: Disk | undefined;
+  readonly disk: NodeDisk | undefined;
   /** When its programs ran. Files from other times are the driver's. */
   readonly periods: { readonly fromMs: number; toMs: number }[];
   server?: ChildProcess;
@@ -47,6 +50,8 @@ export function nodeOf(server: string, nodes: readonly string[]): string {
 
 /** One for each open system. Without equipment it only watches, and changes nothing. */
 export class Machine implements Host {
+  private readonly equipment: readonly Equipment[];
+  private readonly onAsk: (nemesis: Nemesis) => void;
   /** What the driver uses that lies beyond this machine's processes. */
   outside: string | undefined;
   /** While it is set, it gives the command behind which a program is started. */
@@ -56,10 +61,9 @@ export class Machine implements Host {
   readonly #members = new Map<string, Member>();
   #isAsked = false;
 
-  constructor(
-    private readonly equipment: readonly Equipment[],
-    private readonly onAsk: (nemesis: Nemesis) => void = () => {},
-  ) {
+  constructor(equipment: readonly Equipment[], onAsk: (nemesis: Nemesis) => void = () => {}) {
+    this.equipment = equipment;
+    this.onAsk = onAsk;
     this.network = equipment.includes('network') ? new Network((name) => this.#processesOf(name)) : undefined;
   }
 
@@ -91,8 +95,7 @@ export class Machine implements Host {
 
   addFolder(processes: HostedProcesses, name: string, folder: string): void {
     if (this.#members.has(name)) return;
-    const disk = this.equipment.includes('disks') ? new Disk(folder) : undefined;
-    this.#members.set(name, { processes, folder, disk, periods: [], isNew: true });
+    this.#members.set(name, { processes, folder, disk: this.diskFor(folder), periods: [], isNew: true });
   }
 
   launch(name: string, program: Program, spawn: (launching: Launching) => ChildProcess): ChildProcess {
@@ -139,6 +142,10 @@ export class Machine implements Host {
   /** What the running server of a node has open for writing. */
   writableFilesOf(node: string): readonly WritableFile[] {
     return writableFiles(this.#processesOf(node));
+  }
+
+  protected diskFor(folder: string): NodeDisk | undefined {
+    return this.equipment.includes('disks') ? new Disk(folder) : undefined;
   }
 
   #processesOf(name: string): readonly number[] {

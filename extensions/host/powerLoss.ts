@@ -12,6 +12,9 @@ export type Proof = string | { readonly doubt: string };
 /** A power loss is proven if the disks have lost a write of the kit's own, and acknowledged writes had lain on them. */
 export async function cutPower(machine: Machine, nodes: readonly string[]): Promise<Proof> {
   const members = nodes.map((node) => ({ ...machine.member(node), node, open: machine.writableFilesOf(node) }));
+  // A driver may begin a command for each call, which would work on the bare folder while the disk is away.
+  using off = new DisposableStack();
+  for (const { node, processes } of members) off.use(processes.switchOff(node));
   await Promise.all(members.map(({ node, processes }) => processes.stop(node)));
   const places = members.map(({ folder, open }) => machine.recentWrites.placeOf(folder, open));
   const empty = nodes.find((node) => machine.dataOf(node).length === 0);

@@ -8,12 +8,14 @@ import { test } from 'vitest';
 import { expectKnownOptions } from '../../model/util/options.ts';
 import { caseRecord } from '../../reports/cases/record.ts';
 import { caseReport } from '../../reports/cases/report.ts';
-import { caseDocument, casePlaces, writeCaseReport } from '../../reports/cases/view.ts';
+import { caseDocument, casePlaces } from '../../reports/cases/view.ts';
+import { writeDocument } from '../../reports/document/folder.ts';
 import { screenText } from '../../reports/document/terminal.ts';
 import { historyPlace, openReport } from '../../reports/folders/report.ts';
 import { inform, withErrorsRedacted } from '../../reports/redactor.ts';
 import { slug } from '../../reports/report.ts';
 import { ownFolder } from '../../reports/vitest/ownFolder.ts';
+import { realTimers } from '../../reports/vitest/realTimers.ts';
 import { Violation } from '../../reports/vitest/violation.ts';
 import { type SystemOptions, searchSystem, systemOptionNames } from './runner/checkSystem.ts';
 import { reporting } from './runner/reporting.ts';
@@ -37,6 +39,7 @@ export function conformance(settings: SystemConformanceOptions): void {
   const parts = [name, ...(options.suites ?? []), ...(options.properties ?? [])];
   // The kit has its own time limits, and a retry would hide a race.
   test(`${name} conforms`, { timeout: 0, retry: 0 }, async ({ task }) => {
+    using _timers = realTimers();
     const out = given ?? ownFolder([slug(parts.join('-'))], task.id);
     using _folder = openReport(out, [...casePlaces, historyPlace]);
     const { target, result, seed } = await withErrorsRedacted(() =>
@@ -44,7 +47,7 @@ export function conformance(settings: SystemConformanceOptions): void {
     );
     const record = caseRecord(reporting, target, result, { target: replayTarget, seed });
     const report = caseReport(reporting, record, { out, complete: true });
-    writeCaseReport(report);
+    writeDocument(caseDocument(report));
     const text = screenText(caseDocument(report), { page: 'report.html' });
     if (report.verdict !== 'conforms') throw new Violation(text);
     inform(text);

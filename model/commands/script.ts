@@ -33,7 +33,7 @@ export const resumeBalance = setting('tablet_sched_disable_balance', false);
 export const slotsPerPath = (count: number): Command => setting('tablet_sched_slot_num_per_path', count);
 
 /** Creates a table, by default of one tablet with three replicas. */
-export function createTable(differences: Partial<CreateTable> = {}): Command {
+export function createTable(differences: Partial<CreateTable> = {}): CreateTable {
   return { do: 'createTable', table: 't1', replicationNum: 3, partitions: ['p1'], buckets: 1, ...differences };
 }
 

@@ -26,6 +26,7 @@ export function openTask(task: Task): Mutable<Task> {
     priority: task.priority,
     source: task.source,
     destination: task.destination,
+    held: task.held,
     clone: task.clone,
     replicaId: task.replicaId,
     medium: task.medium,

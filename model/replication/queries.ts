@@ -1,5 +1,6 @@
 import type { Obeys } from '../commands/switches.ts';
 import type { OnReplica, Outcome, TabletContent } from '../scenario.ts';
+import { countOf } from '../util/lists.ts';
 import { tabletWith } from './change.ts';
 import { loadsAt } from './copies.ts';
 import { backendById, backendNamed, copyOn, type Draft, pick, tabletAt, tabletsOf } from './draft.ts';
@@ -24,7 +25,9 @@ export function query(draft: Draft, name: string, partitions?: readonly string[]
     for (const tablet of tabletsOf(draft, partition)) {
       const copy = readableCopy(draft, tablet, partition);
       if (copy === undefined) return refused(`no queryable replica found in tablet: ${tablet.id}`);
-      if (draft.planted.reads(tablet.bucket)) contents.push(contentOf(table, partition, tablet, copy));
+      if (!draft.rules.admitsRead(answeringIn(draft, tablet), partition.replicationNum, draft.state.profile))
+        return refused(`too few replicas answer in tablet: ${tablet.id}`);
+      if (draft.planted.reads(tablet.bucket)) contents.push(contentOf(draft, table, partition, tablet, copy));
     }
   }
   return { kind: 'answered', contents };
@@ -43,7 +46,15 @@ export function readReplica(draft: Draft, command: OnReplica<'readReplica'>): Ou
   if (tablet === undefined || home === undefined || copy === undefined) {
     return refused(`no queryable replica found on '${command.backend}'`);
   }
-  return { kind: 'answered', contents: [contentOf(home.table, home.partition, tablet, copy)] };
+  return { kind: 'answered', contents: [contentOf(draft, home.table, home.partition, tablet, copy)] };
+}
+
+/** A copy that is still being made has no vote. */
+function answeringIn({ state }: Draft, { replicas }: Tablet): number {
+  return countOf(
+    replicas,
+    (replica) => replica.state !== 'CLONE' && backendById(state, replica.backendId)?.running === true,
+  );
 }
 
 function readableOn(draft: Draft, tablet: Tablet, partition: Partition, backendId: number): Copy | undefined {
@@ -51,8 +62,8 @@ function readableOn(draft: Draft, tablet: Tablet, partition: Partition, backendI
   return readableCopy(draft, tabletWith(tablet, { replicas }), partition);
 }
 
-function contentOf(table: Table, partition: Partition, tablet: Tablet, copy: Copy): TabletContent {
-  const loads = loadsAt(copy, partition.visibleVersion);
+function contentOf(draft: Draft, table: Table, partition: Partition, tablet: Tablet, copy: Copy): TabletContent {
+  const loads = draft.planted.loadsRead(loadsAt(copy, partition.visibleVersion));
   return { table: nameOf(table), partition: partition.name, bucket: tablet.bucket, loads };
 }
 

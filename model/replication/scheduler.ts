@@ -1,5 +1,7 @@
 import { moveReplica } from '../balancing/move.ts';
 import { repair } from '../clones/repair.ts';
+import { designOf } from '../design.ts';
+import { scheduleInTurn } from '../slots/inTurn.ts';
 import { updated } from '../util/lists.ts';
 import { openTask } from './change.ts';
 import { type Draft, tabletAt } from './draft.ts';
@@ -15,6 +17,10 @@ export const ALTERING = 'table is in alter process';
 export function scheduleTasks(draft: Draft): void {
   if (draft.state.pending.length === 0) return;
   draft.state.pending = updated(draft.state.pending, (task) => aged(draft, task));
+  if (designOf(draft.state.profile).slots === 'in turn') {
+    scheduleInTurn(draft, (task) => visit(draft, task));
+    return;
+  }
   for (const task of inOrder(draft)) {
     visit(draft, task);
     if (draft.planted.endsRound?.(draft, task)) return;

@@ -252,6 +252,8 @@ export interface Task extends TaskShortcuts {
   readonly priority: Priority;
   readonly source: CloneEnd | undefined;
   readonly destination: CloneEnd | undefined;
+  /** The end whose slot it holds while it waits, where slots are taken in turn. */
+  readonly held?: CloneEnd | undefined;
   readonly clone: CloneKind | undefined;
   readonly replicaId: number;
   readonly medium: Medium;

@@ -1,3 +1,5 @@
+import { nearestQuorum } from '../design.ts';
+import { offersTable } from '../replicaGroup.ts';
 import type { AlterReplicationNum, AlterWriteQuorum, CreateTable, DropTable, Medium, Outcome } from '../scenario.ts';
 import { newReplica, openState, partitionWith } from './change.ts';
 import { newCopy } from './copies.ts';
@@ -36,7 +38,8 @@ export function dropDatabase(draft: Draft, name: string): Outcome {
 export function createTable(draft: Draft, command: CreateTable): Outcome {
   const refusal = refusalOf(draft, command);
   if (refusal !== undefined) return refused(refusal);
-  const writeQuorum = command.writeQuorum === undefined ? 'MAJORITY' : quorumFor(draft, command.writeQuorum);
+  const usual = nearestQuorum(draft.state.profile, 'MAJORITY');
+  const writeQuorum = command.writeQuorum === undefined ? usual : quorumFor(draft, command.writeQuorum);
   if (writeQuorum === undefined) return refused(`unknown write quorum: ${command.writeQuorum}`);
   const { database, table: name } = splitName(command.table);
   const id = takeId(draft);
@@ -127,13 +130,17 @@ function mediumOf({ state }: Draft, { medium }: CreateTable): Medium {
 }
 
 function quorumFor(draft: Draft, text: string): WriteQuorum | undefined {
-  return draft.rules.parseWriteQuorum(text) ?? draft.planted.quorumForUnknown?.(draft);
+  const named = draft.rules.parseWriteQuorum(text);
+  return named === undefined
+    ? draft.planted.quorumForUnknown?.(draft)
+    : draft.rules.grantedQuorum(named, draft.state.profile);
 }
 
 function refusalOf(draft: Draft, command: CreateTable): string | undefined {
   const { database, table } = splitName(command.table);
   if (!draft.state.databases.some((candidate) => candidate.name === database)) return `Unknown database '${database}'`;
   if (tableNamed(draft.state, command.table) !== undefined) return `Table '${table}' already exists`;
+  if (!offersTable(draft.state.profile, command, draft.state.tables.length)) return 'There is only one replica group';
   return unfitReplicationNum(draft, command.replicationNum);
 }
 

@@ -1,4 +1,4 @@
-import { releaseSlots } from '../slots/slots.ts';
+import { releaseHeld, releaseSlots } from '../slots/slots.ts';
 import { openTask, tabletWith, taskWith } from './change.ts';
 import type { Diagnosis } from './decisions/healthFacts.ts';
 import { backendById, type Draft, putTablet, tabletAt, takeId, withoutCopy } from './draft.ts';
@@ -70,6 +70,7 @@ export function newTask(
     priority,
     source: undefined,
     destination: undefined,
+    held: undefined,
     clone: undefined,
     replicaId: -1,
     medium: tablet.medium,
@@ -129,6 +130,7 @@ export function end(draft: Draft, task: Task, ended: TaskState, message: string)
   const { state } = draft;
   draft.changes += 1;
   if (task.state === 'RUNNING' && draft.planted.releasesSlots(ended, task.type)) releaseSlots(draft, task);
+  if (task.held !== undefined) releaseHeld(draft, task);
   draft.planted.beforeTaskEnds?.(draft, task, ended);
   state.pending = without(state.pending, task);
   state.running = without(state.running, task);

@@ -1,5 +1,6 @@
 /*
- * Single-snapshot retention (S06, S07). The cluster keeps one snapshot, and the old one goes only when the new one is safe.
+ * Single-snapshot retention (S06, S07). The cluster keeps one snapshot, or as many as its design says. The oldest goes only
+ * when the new one is safe.
  *
  * A job goes from INITIALIZING through SNAPSHOTING to FINISHED, or to ERROR. When a newer job is FINISHED, a clean-up makes the
  * older one EXPIRED, deletes the objects of its folder one by one, and then makes it DELETED. Each of these is a task in
@@ -7,6 +8,7 @@
  * states of the jobs. No job starts while tasks are left.
  */
 
+import { designOf } from '../design.ts';
 import { keysUnder, withoutObject } from '../snapshot/bucket.ts';
 import { addWork, asks, clockOf, dirOf, jobOf, putJob, type SharedDataDraft, volumeNamed } from '../snapshot/draft.ts';
 import { newestFinished } from '../snapshot/shownRules.ts';
@@ -26,13 +28,14 @@ export function planHandOver({ rules, state }: SharedDataDraft, jobId: number): 
   return rules.handOver(state.profile).map((step) => tasks[step]);
 }
 
-/** A clean-up keeps the newest FINISHED job and expires the others. It also deletes what earlier clean-ups and failed jobs have left. */
+/** A clean-up keeps the newest FINISHED jobs and expires the others. It also deletes what earlier clean-ups and failed jobs have left. */
 export function planCleanUp({ rules, state }: SharedDataDraft, jobId: number | undefined): readonly Task[] {
   const { jobs } = state.meta.manager;
   const keep = jobOf(state, jobId) ?? newestFinished(jobs);
+  const others = jobs.filter((job) => job.state === 'FINISHED' && job.id !== keep?.id);
   const tasks: Task[] = [];
   for (const job of jobs) {
-    const facts = { job, keep };
+    const facts = { job, keep, others, most: designOf(state.profile).keep };
     const expires = rules.expires(facts);
     if (expires || rules.deletesFolder(facts, state.profile)) tasks.push(...tasksFor(job, jobId, expires));
   }
@@ -43,7 +46,9 @@ export function planCleanUp({ rules, state }: SharedDataDraft, jobId: number | u
 export function planOff({ rules, state }: SharedDataDraft): readonly Task[] {
   return state.meta.manager.jobs.flatMap((job) => {
     if (rules.offExpires(job)) return tasksFor(job, undefined, true);
-    return rules.deletesFolder({ job, keep: undefined }, state.profile) ? tasksFor(job, undefined, false) : [];
+    return rules.deletesFolder({ job, keep: undefined, others: [], most: 0 }, state.profile)
+      ? tasksFor(job, undefined, false)
+      : [];
   });
 }
 

@@ -8,6 +8,10 @@ export interface CleanUpFacts {
   readonly job: Job;
   /** The newest FINISHED job, or the one that is about to be; undefined without one. */
   readonly keep: Job | undefined;
+  /** The FINISHED jobs beside that one, the oldest first. */
+  readonly others: readonly Job[];
+  /** How many snapshots stay. */
+  readonly most: number;
 }
 
 /** What happens once the images of a new snapshot are there: its objects are put, it is recorded, the old one goes. */
@@ -85,7 +89,14 @@ export function isExpired<Id>(snapshot: Id, newest: readonly Id[]): boolean {
 
 export const referenceRetentionRules: Cited<RetentionRules> = {
   handOver: cited(['S06'], ({ handOver }) => handOvers[handOver]),
-  expires: cited(['S06'], ({ job, keep }) => job.state === 'FINISHED' && isExpired(job.id, [keep?.id])),
+  expires: cited(['S06'], ({ job, keep, others, most }) => {
+    if (job.state !== 'FINISHED') return false;
+    const newest = [...others, keep].slice(-most);
+    return isExpired(
+      job.id,
+      newest.map((each) => each?.id),
+    );
+  }),
   deletesFolder: cited(['S06', 'S07'], ({ job }, { failedFolders }) => {
     if (job.leftovers === 'abandoned') return false;
     return (

@@ -1,5 +1,6 @@
 import { type Cited, cited } from '../clauses.ts';
 import { clampSlotsPerPath, type Slot, type SlotPool, setSlotsPerPath } from '../replication/decisions/slots.ts';
+import type { CloneEnd } from '../replication/state.ts';
 
 /** Decisions about the clone slots of paths. */
 export interface SlotRules {
@@ -13,6 +14,8 @@ export interface SlotRules {
   slotsOfNewPath(slotsPerPath: number, before: Slot | undefined): Slot;
   /** Whether this kind of task takes its slots from those that only balancing uses. */
   usesBalanceSlots(type: 'REPAIR' | 'BALANCE', balanceSlotsPerPath: number): boolean;
+  /** Where slots are taken in turn: the end whose slot a clone takes first. */
+  firstSlot(source: CloneEnd, destination: CloneEnd): CloneEnd;
 }
 
 export const referenceSlotRules: Cited<SlotRules> = {
@@ -21,4 +24,5 @@ export const referenceSlotRules: Cited<SlotRules> = {
   setSlots: cited(['R30'], setSlotsPerPath),
   slotsOfNewPath: cited(['R29', 'R30'], (slotsPerPath) => ({ total: slotsPerPath, available: slotsPerPath })),
   usesBalanceSlots: cited(['R31'], (type, balanceSlotsPerPath) => type === 'BALANCE' && balanceSlotsPerPath > 0),
+  firstSlot: cited(['R29'], (source, destination) => (source.backendId < destination.backendId ? source : destination)),
 };

@@ -2,13 +2,15 @@
  * Slot limits (R29 to R31). Slots belong to a storage path, not to a backend.
  *
  * - A path has `tablet_sched_slot_num_per_path` slots for repairs, and two more that only moves use. Neither kind borrows.
- * - A running clone holds one slot at its source and one at its destination. A task that waits holds none.
+ * - A running clone holds one slot at its source and one at its destination. A task that waits holds none, unless the design
+ *   takes slots in turn (`inTurn.ts`).
  * - A task that finds no free slot at either end takes nothing and waits. The scheduler goes on to the next task.
  * - Both slots come back however the clone ends.
  *
  * The arithmetic of one pool, and the bounds of 2 and 64, are in `decisions/slots.ts`.
  */
 
+import { taskWith } from '../replication/change.ts';
 import { freeSlot, type SlotPool, slotOf, takeSlot } from '../replication/decisions/slots.ts';
 import type { Draft } from '../replication/draft.ts';
 import { ownPool } from '../replication/shortcuts/ownPool.ts';
@@ -32,6 +34,15 @@ export function takeSlots(draft: Draft, type: Task['type'], source: CloneEnd, de
 export function releaseSlots(draft: Draft, { type, source, destination }: Task): void {
   if (source !== undefined && draft.planted.occupiesSlot('source')) release(draft, type, source);
   if (destination !== undefined && draft.planted.occupiesSlot('destination')) release(draft, type, destination);
+}
+
+/** Gives back the slot that a waiting task holds, and returns the task without it. */
+export function releaseHeld(draft: Draft, task: Task): Task {
+  if (task.held === undefined) return task;
+  release(draft, task.type, task.held);
+  const freed = taskWith(task, { held: undefined });
+  draft.state.pending = draft.state.pending.map((other) => (other.id === task.id ? freed : other));
+  return freed;
 }
 
 /** Releases have no slots for moves alone, so moves and repairs compete there. */
@@ -70,6 +81,7 @@ export function removePaths(draft: Draft, { id }: Pick<Backend, 'id'>, disks: re
   if (!draft.planted.forgetsSlots()) return;
   const keys = new Set(disks.map((disk) => slotKey({ backendId: id, pathHash: disk.pathHash })));
   const without = (pool: SlotPool): SlotPool => new Map([...pool].filter(([key]) => !keys.has(String(key))));
+  for (const task of draft.state.pending) if (task.held && keys.has(slotKey(task.held))) releaseHeld(draft, task);
   draft.state.slots = without(draft.state.slots);
   draft.state.balanceSlots = without(draft.state.balanceSlots);
 }

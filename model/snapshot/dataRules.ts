@@ -1,7 +1,7 @@
 import { type Cited, cited } from '../clauses.ts';
 import { isUnfinished } from './jobRules.ts';
 import type { SnapshotProfile } from './profile.ts';
-import { newestFinished } from './shownRules.ts';
+import { keptFinished } from './shownRules.ts';
 import type { Job, SnapshotManager } from './state.ts';
 
 /** What a vacuum knows of an old version of a table; times are on the clock by which garbage is measured. */
@@ -48,10 +48,11 @@ export interface DataRules {
 
 const SNAPSHOTS_WITH_DATA: readonly Job['state'][] = ['FINISHED', 'EXPIRED', 'DELETED'];
 
-/** The newest snapshot needs nothing that was superseded before the job before it began, and that one's end may be near. */
-function boundary({ volume, jobs }: SnapshotManager, { beforeFirstSnapshot }: SnapshotProfile): number {
+/** The oldest snapshot that stays needs nothing that was superseded before the job before it began, and that one's end may be near. */
+function boundary({ volume, jobs }: SnapshotManager, profile: SnapshotProfile): number {
+  const { beforeFirstSnapshot } = profile;
   if (volume === undefined) return Number.POSITIVE_INFINITY;
-  const live = newestFinished(jobs);
+  const [live] = keptFinished(jobs, profile);
   if (live === undefined) return beforeFirstSnapshot === 'keepAll' ? 0 : beforeFirst(jobs);
   const predecessor = jobs.findLast(({ id, state }) => id < live.id && SNAPSHOTS_WITH_DATA.includes(state));
   if (predecessor !== undefined) return predecessor.startedMs;

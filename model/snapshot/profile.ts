@@ -1,7 +1,9 @@
+import type { Designed } from '../design.ts';
+
 /**
  * What differs between the documents and the releases about snapshots, as data. Field names say the decision.
  */
-export interface SnapshotProfile {
+export interface SnapshotProfile extends Designed {
   /** `automated_cluster_snapshot_interval_seconds` when nobody has set it (S03; snapshots.md#interval). */
   readonly snapshotIntervalMs: number;
   /** How long one step of a job takes in the simulated cluster: a capture, an image, an object that is put or deleted. */

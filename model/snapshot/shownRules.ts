@@ -1,4 +1,5 @@
 import { type Cited, cited } from '../clauses.ts';
+import { designOf } from '../design.ts';
 import type { SnapshotProfile } from './profile.ts';
 import type { Job, SnapshotManager } from './state.ts';
 
@@ -37,11 +38,13 @@ export function newestFinished(jobs: readonly Job[]): Job | undefined {
   return jobs.findLast(({ state }) => state === 'FINISHED');
 }
 
+/** The finished snapshots that stay, the oldest first. */
+export function keptFinished(jobs: readonly Job[], profile: SnapshotProfile): readonly Job[] {
+  return jobs.filter(({ state }) => state === 'FINISHED').slice(-designOf(profile).keep);
+}
+
 function listed({ volume, jobs }: SnapshotManager, profile: SnapshotProfile): readonly Job[] {
-  if (profile.listed === 'newestFinished') {
-    const newest = volume === undefined ? undefined : newestFinished(jobs);
-    return newest === undefined ? [] : [newest];
-  }
+  if (profile.listed === 'newestFinished') return volume === undefined ? [] : keptFinished(jobs, profile);
   return jobs.filter(
     ({ state, leftovers }) => state === 'FINISHED' || (state === 'EXPIRED' && leftovers !== 'abandoned'),
   );

@@ -14,10 +14,11 @@ const MOST_LISTED = 12;
  *
  * @param word what was written.
  * @param candidates what may be written.
+ * @param tolerance how many letters may be wrong, if not three.
  */
-export function closest(word: string, candidates: readonly string[]): string | undefined {
+export function closest(word: string, candidates: readonly string[], tolerance = TOLERANCE): string | undefined {
   let best: string | undefined;
-  let least = Math.min(TOLERANCE, Math.floor(word.length / 2)) + 1;
+  let least = Math.min(tolerance, Math.floor(word.length / 2)) + 1;
   for (const candidate of candidates) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase(), least);
     if (distance < least) {

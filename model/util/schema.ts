@@ -150,9 +150,9 @@ export function record<All extends Readonly<Record<string, SchemaOf<never>>>>(me
   return objectOf(members);
 }
 
-/** The same object, whose members `needed` may be absent only where it has the member `instead`. */
+/** The same object, whose members `needed` may be absent only where it has one of the members `instead`. */
 export function requiredWithout<T>(
-  instead: keyof T & string,
+  instead: readonly (keyof T & string)[],
   needed: readonly (keyof T & string)[],
   schema: SchemaOf<T>,
 ): SchemaOf<T> {
@@ -160,7 +160,10 @@ export function requiredWithout<T>(
     properties: Object.fromEntries(keys.map((key) => [key, true])),
     required: keys,
   });
-  return { ...schema, json: { ...schema.json, if: having([instead]), else: having(needed) } };
+  return {
+    ...schema,
+    json: { ...schema.json, if: { anyOf: instead.map((key) => having([key])) }, else: having(needed) },
+  };
 }
 
 export function described<T>(...given: Described<T>): SchemaOf<T> {

@@ -1,5 +1,6 @@
 import { type Cited, cited } from '../clauses.ts';
-import { parseWriteQuorum, quorumSize, type WriteQuorum } from '../replication/decisions/quorum.ts';
+import { type Designed, designOf, offersQuorum } from '../design.ts';
+import { majorityOf, parseWriteQuorum, quorumSize, type WriteQuorum } from '../replication/decisions/quorum.ts';
 import {
   type ReplicaVersions,
   updateLastFailedVersion,
@@ -25,6 +26,8 @@ export interface WriteRules {
   quorumSize(replicationNum: number, writeQuorum: WriteQuorum): number;
   /** The value a client wrote, or undefined when it must be refused. */
   parseWriteQuorum(text: string): WriteQuorum | undefined;
+  /** The quorum that a table gets when this one is asked for, or undefined when the design lacks it. */
+  grantedQuorum(wanted: WriteQuorum, designed: Designed): WriteQuorum | undefined;
   /** The version that the next committed load gets. */
   nextVersion(committedVersion: number, loadsInFlight: number): number;
   /** Whether a load writes to this replica. */
@@ -47,11 +50,14 @@ export interface WriteRules {
   updateVersions(current: ReplicaVersions, version: number, lastFailed: number, lastSuccess: number): ReplicaVersions;
   /** Whether a query may read this replica. */
   isReadable(replica: Replica, backendAlive: boolean, visibleVersion: number): boolean;
+  /** Whether a tablet may be read while so many of its replicas answer, be they complete or not. */
+  admitsRead(answering: number, replicationNum: number, designed: Designed): boolean;
 }
 
 export const referenceWriteRules: Cited<WriteRules> = {
   quorumSize: cited(['R03'], quorumSize),
   parseWriteQuorum: cited(['R04'], parseWriteQuorum),
+  grantedQuorum: cited(['R04'], (wanted, designed) => (offersQuorum(designed, wanted) ? wanted : undefined)),
   nextVersion: cited(['R02'], (committedVersion) => committedVersion + 1),
   isWriteTarget: cited(['R02'], (replica, backendAlive) => backendAlive && !replica.bad && replica.state !== 'CLONE'),
   admitsLoad: cited(['R03', 'R13'], (targets, quorum) => targets >= quorum),
@@ -75,5 +81,10 @@ export const referenceWriteRules: Cited<WriteRules> = {
       (replica.state === 'NORMAL' || replica.state === 'DECOMMISSION') &&
       replica.lastFailedVersion < 0 &&
       replica.version >= visibleVersion,
+  ),
+  admitsRead: cited(
+    ['R12'],
+    (answering, replicationNum, designed) =>
+      designOf(designed).reads === 'any' || answering >= majorityOf(replicationNum),
   ),
 };

@@ -10,12 +10,15 @@ import {
   excuses,
   Faults,
   factsOfStaleMark,
+  hindersRepairs,
   implied,
+  keepsSurplus,
   type Ledger,
   Loads,
   type Property,
   type Say,
   type Step,
+  settleBoundMs,
   stated,
   Tablets,
   TaskMap,
@@ -143,7 +146,10 @@ function watchLeftovers(): Watcher {
   const sound = new TaskMap<readonly string[]>();
   /** Tablets whose new copy lacked nothing when it was last seen in service. */
   const current = new Set<string>();
+  /** Since when nothing has stood in the way of a removal. */
+  let freeSinceMs = 0;
   return (step, say) => {
+    if (mayDelayRemovals(step)) freeSinceMs = step.after.nowMs;
     const disturbance = disturbanceIn(step);
     if (disturbance !== undefined) {
       if (moved.size > 0 || movesIn(step).length > 0) say.skipped?.(disturbance);
@@ -164,8 +170,32 @@ function watchLeftovers(): Watcher {
       if (tablet === undefined || mayKeepAnother(say, step, tablet, task)) moved.delete(tabletId);
       else if (!hasSurplus(tablet) && moved.delete(tabletId))
         judgeLeftover(step, say, tablet, task, sound.get(task) ?? [], current.has(tabletId));
+      else if (isRemovalOverdue(step, tablet, task, freeSinceMs) && moved.delete(tabletId))
+        reportStaying(say, tablet, task);
     }
   };
+}
+
+/** A removal waits its turn behind other repairs, and for a new copy that has missed a load. */
+function mayDelayRemovals(step: Step): boolean {
+  const isRepair = ({ Type }: TaskRow): boolean => Type === 'REPAIR';
+  if (!Faults.areAbsent(step) || hindersRepairs(step) || Loads.areUnfinished(step)) return true;
+  return Tasks.openIn(step.after).some(isRepair) || step.after.ended.some(Tasks.isFinishedRepair);
+}
+
+/** The copy on the former backend may stay for as long as any repair may take. */
+function isRemovalOverdue(step: Step, tablet: TabletView, move: TaskRow, freeSinceMs: number): boolean {
+  const waitedMs = step.after.nowMs - Math.max(freeSinceMs, move.Finished ?? step.after.nowMs);
+  if (waitedMs <= settleBoundMs(step) || isMoved(step, tablet) || keepsSurplus(step, tablet)) return false;
+  return Tablets.rowOn(tablet, move.SrcBe) !== undefined && tablet.replicas.every(({ Status }) => Status === 'OK');
+}
+
+function reportStaying(say: Say, tablet: TabletView, { SrcBe, DestBe }: TaskRow): void {
+  say.exercised();
+  about(say, tablet).violated(
+    'former copy stays',
+    `${Tablets.describe(tablet)} was moved from backend ${SrcBe} to ${DestBe} long ago, but still has both copies`,
+  );
 }
 
 /** A copy that is marked to go while it is behind may catch up afterwards, so only the step that it began in service counts. */

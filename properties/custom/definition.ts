@@ -44,7 +44,7 @@ export type Checking<S> =
 
 type SharedDataSuite = 'snapshot' | 'restore' | 'retention';
 
-/** A promise of your own system. It is checked whenever its suite runs, which is `replication` when absent. */
+/** A promise of your own system. It is checked whenever the scenarios of its suite run, which is `replication` when absent. */
 export type CustomProperty =
   | (Described & { readonly suite?: Exclude<Suite, SharedDataSuite> } & Checking<ReplicaStep>)
   | (Described & { readonly suite: SharedDataSuite } & Checking<SnapshotStep>);

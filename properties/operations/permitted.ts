@@ -1,4 +1,6 @@
 import type { BackendView, TabletView, TableView } from '../../adapters/adapter.ts';
+import { nearestQuorum, offersQuorum } from '../../model/design.ts';
+import { offersTable } from '../../model/replicaGroup.ts';
 import type { Command, CommandKind } from '../../model/scenario.ts';
 import {
   type Basis,
@@ -29,7 +31,7 @@ const permitted: Readonly<Partial<Record<CommandKind, IsPermitted>>> = {
   createTable: canCreate,
   dropTable: isAtRest,
   alterWriteQuorum: (step) =>
-    step.command.do === 'alterWriteQuorum' && isAtRest(step) && isQuorum(step.command.writeQuorum),
+    step.command.do === 'alterWriteQuorum' && isAtRest(step) && offersQuorum(step.profile, step.command.writeQuorum),
   alterReplicationNum: canAlterNumber,
   setReplicaStatus: canMark,
   setConfig: ({ command }) => {
@@ -176,11 +178,6 @@ function judgeReason({ command, outcome }: Step, say: Say): void {
   if (outcome.message.trim() === '') say.violated('no reason', `${command.do} was refused without a word`);
 }
 
-/** Other letters may be refused (WQ-15). */
-function isQuorum(text: string): boolean {
-  return ['MAJORITY', 'ONE', 'ALL'].includes(text);
-}
-
 function tableOf({ command, before }: Step): TableView | undefined {
   return 'table' in command ? Cluster.table(before, command.table) : undefined;
 }
@@ -201,12 +198,20 @@ function places(step: Step): readonly BackendView[] {
 }
 
 function canCreate(step: Step): boolean {
-  const { command, before } = step;
+  const { command, before, profile } = step;
   if (command.do !== 'createTable' || Cluster.table(before, command.table) !== undefined) return false;
-  const { medium = 'HDD', replicationNum, writeQuorum = 'MAJORITY', buckets, partitions } = command;
+  const {
+    medium = 'HDD',
+    replicationNum,
+    writeQuorum = nearestQuorum(profile, 'MAJORITY'),
+    buckets,
+    partitions,
+  } = command;
   const suiting = places(step).filter(({ disks }) => disks.some((disk) => disk.medium === medium));
   return (
-    isQuorum(writeQuorum) &&
+    // Other letters may be refused (WQ-15).
+    offersQuorum(profile, writeQuorum) &&
+    offersTable(profile, command, before.tables.length) &&
     buckets > 0 &&
     partitions.length > 0 &&
     replicationNum > 0 &&

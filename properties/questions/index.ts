@@ -66,6 +66,7 @@ export {
   hindersRepairs,
   isHeldBack,
   isPublished,
+  keepsSurplus,
   overtimeMs,
   repairWatcher,
   roomsIn,

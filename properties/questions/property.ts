@@ -1,5 +1,6 @@
 import type * as fc from 'fast-check';
 import type { Capability, Check, LawCall, Observation, TabletView } from '../../adapters/adapter.ts';
+import type { Design } from '../../model/design.ts';
 import type { Ledger } from '../../model/history/ledger.ts';
 import type { Story } from '../../model/history/story.ts';
 import type { Edition, Profile } from '../../model/profile.ts';
@@ -90,6 +91,8 @@ interface Described extends Based {
   readonly edition?: Edition;
   /** Whether a system of this profile promises it at all; every one does when absent. */
   readonly appliesTo?: (profile: Profile) => boolean;
+  /** The promise in other words, where a declared design changes it. */
+  readonly titleFor?: (design: Design) => string | undefined;
   /** What a target must be able to do for this property to say anything. */
   readonly needs: readonly Capability[];
   /** For a core promise: what takes the place of `needs` on a target that is audited from outside. */
@@ -161,6 +164,8 @@ interface AboutObservations {
   readonly form: 'always';
   /** `tablet`: called for each tablet that a step has touched. `tasks`: called without one, when tasks or slots have changed. */
   readonly of: 'tablet' | 'tasks';
+  /** For what must not last; gives a fresh watcher for each run. */
+  readonly watcher?: () => Watcher;
   judge(step: Step, say: Say, tablet: TabletView | undefined): void;
 }
 

@@ -168,7 +168,7 @@ function hasGivenUpTheLast({ profile, before }: Step, tablet: TabletView): boole
 }
 
 /** Of equally good replicas a release removes none while all their load scores are 0 (scheduler.md#redundant-replicas). */
-function keepsSurplus({ profile, after }: Step, tablet: TabletView): boolean {
+export function keepsSurplus({ profile, after }: Step, tablet: TabletView): boolean {
   const { replicas, replicationNum } = tablet;
   if (profile.replicaBy !== 'rank' || replicas.length <= replicationNum) return false;
   const scores = Object.values(after.load)

@@ -1,4 +1,5 @@
 import type { Observation } from '../../adapters/adapter.ts';
+import { nearestQuorum } from '../../model/design.ts';
 import type { Command, CreateTable } from '../../model/scenario.ts';
 import { basisOfRefusals, judgePermitted } from '../operations/index.ts';
 import { Cluster, implied, type Property, type Say, type Step, stated } from '../questions/index.ts';
@@ -57,22 +58,22 @@ export const effectProperties: readonly Property[] = [
   },
 ];
 
-function judgeEffect({ command, outcome, after }: Step, say: Say): void {
+function judgeEffect({ command, outcome, after, profile }: Step, say: Say): void {
   if (outcome.kind !== 'done') return;
   say.exercised();
-  if (!isShown(command, after))
+  if (!isShown(command, after, profile))
     say.violated(
       `${command.do} without effect`,
       `${JSON.stringify(command)} was accepted, but the cluster does not show it`,
     );
 }
 
-function isShown(command: Command, after: Observation): boolean {
+function isShown(command: Command, after: Observation, profile: Step['profile']): boolean {
   const table = 'table' in command ? Cluster.table(after, command.table) : undefined;
   const backend = 'backend' in command ? Cluster.backendNamed(after, command.backend) : undefined;
   switch (command.do) {
     case 'createTable':
-      return isCreated(command, after);
+      return isCreated({ writeQuorum: nearestQuorum(profile, 'MAJORITY'), ...command }, after);
     case 'dropTable':
       return table === undefined;
     case 'alterWriteQuorum':
@@ -92,12 +93,12 @@ function isShown(command: Command, after: Observation): boolean {
 }
 
 function isCreated(
-  { table, partitions, buckets, replicationNum, writeQuorum = 'MAJORITY' }: CreateTable,
+  { table, partitions, buckets, replicationNum, writeQuorum }: CreateTable,
   after: Observation,
 ): boolean {
   const tablets = Cluster.tabletsIn(after, table, partitions);
   return (
-    Cluster.table(after, table)?.writeQuorum.toUpperCase() === writeQuorum.toUpperCase() &&
+    Cluster.table(after, table)?.writeQuorum.toUpperCase() === writeQuorum?.toUpperCase() &&
     tablets?.length === partitions.length * buckets &&
     tablets.every(({ replicas }) => new Set(replicas.map((row) => row.BackendId)).size === replicationNum)
   );

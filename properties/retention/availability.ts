@@ -1,3 +1,5 @@
+import { designOf } from '../../model/design.ts';
+import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   about,
   convention,
@@ -15,6 +17,7 @@ import {
 import {
   isDeletionOverdue,
   isGivenUp,
+  isSeen,
   isStillThere,
   jobBoundMs,
   jobsAreMarked,
@@ -58,6 +61,10 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     id: 'SN-2',
     title:
       'from the first finished snapshot until snapshots are switched off, the bucket always has one that can be restored',
+    titleFor: ({ keep }) =>
+      keep > 1
+        ? `until snapshots are switched off, the bucket always has the newest ${keep} that were finished`
+        : undefined,
     clauses: ['S06'],
     basis: stated('Cluster Snapshot', 'there is never a moment without a snapshot to restore from', 'S06'),
     form: 'always',
@@ -86,6 +93,7 @@ export const availabilityProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'SN-4',
     title: 'the older snapshot expires once a newer one is finished',
+    titleFor: ({ keep }) => (keep > 1 ? `a snapshot expires once ${keep} newer ones are finished` : undefined),
     clauses: ['S06', 'S08'],
     basis: stated('Cluster Snapshot', 'a new snapshot replaces the older ones at once', 'S06'),
     basisOfKinds: { 'superseded job not marked': jobsAreMarked },
@@ -154,14 +162,39 @@ function judgeRestorable(step: SharedDataStep, say: Say): void {
   const own = [...Folders.ownIn(step), ...shared];
   const hasOne = own.some(Folders.isRestorable);
   if (!hasOne || isAtRisk(step)) say.exercised();
+  judgeKept(step, say);
   if (hasOne) return;
   const found = own.length === 0 ? 'none is there at all' : `${own.length} are there, and none is complete`;
   say.violated('no restorable snapshot', `a snapshot was finished since ON, but of folders in the bucket ${found}`);
 }
 
+/** Where the design keeps several, each of them must be whole until so many newer ones are finished. */
+function judgeKept(step: SharedDataStep, say: Say): void {
+  for (const row of keptIn(step)) {
+    say.exercised();
+    if (!Folders.ownNamed(step, row.SNAPSHOT_NAME).some(Folders.isRestorable))
+      about(say, row).violated(
+        'too few snapshots kept',
+        `${Jobs.describe(row)} is one of the newest ${designOf(step.profile).keep} that finished, but cannot be restored`,
+      );
+  }
+}
+
+/** The snapshots that a design with several must have now. The kit may have damaged some, and a restore brings back rows without folders. */
+function keptIn(step: SharedDataStep): readonly ClusterSnapshotJobRow[] {
+  const { story, after, profile } = step;
+  const { keep } = designOf(profile);
+  const isUndisturbed = mustHaveSnapshot(step) && isSeen(step) && story.generation === 0 && !story.volumesLost;
+  if (keep === 1 || !isUndisturbed || profile.handOver !== 'recordFirst') return [];
+  return Jobs.inOrder(step, after.jobs)
+    .filter(Jobs.hasFinished)
+    .slice(-keep)
+    .filter(({ SNAPSHOT_NAME: name }) => !story.olderJobs.has(name) && !story.damaged.has(name));
+}
+
 const mayKeepTwo = excuses<[SharedDataStep]>({ ...unsettled, ...unknownSwitch });
 
-/** Two may be finished during the hand-over, but not for longer than that takes. */
+/** One more than is kept may be finished during the hand-over, but not for longer than that takes. */
 function watchSuperseded(): Watcher<SharedDataStep> {
   const since = new Map<string, number>();
   return (step, say) => {
@@ -170,15 +203,16 @@ function watchSuperseded(): Watcher<SharedDataStep> {
       return;
     }
     const finished = Jobs.inOrder(step, step.after.jobs).filter((row) => row.STATE === 'FINISHED');
-    const superseded = finished.slice(0, -1);
+    const { keep } = designOf(step.profile);
+    const superseded = finished.slice(0, -keep);
     for (const id of since.keys()) if (!superseded.some((row) => row.JOB_ID === id)) since.delete(id);
-    if (finished.length === 1 && staysOn(step)) say.exercised();
+    if (finished.length === keep && staysOn(step)) say.exercised();
     for (const row of superseded) {
       const sinceMs = since.get(row.JOB_ID) ?? step.afterMs;
       since.set(row.JOB_ID, sinceMs);
       if (step.afterMs - sinceMs <= jobBoundMs(step)) continue;
       say.exercised();
-      const told = `${Jobs.describe(row)} is still FINISHED, though a newer one is`;
+      const told = `${Jobs.describe(row)} is still FINISHED, though ${keep === 1 ? 'a newer one is' : `${keep} newer ones are`}`;
       if (isStillThere(step, row) && isDeletionOverdue(step, sinceMs))
         say.violated('superseded stays finished', `${told}, and its snapshot is not deleted`);
       else say.violated('superseded job not marked', told);
@@ -200,6 +234,12 @@ function judgeListing(step: SharedDataStep, say: Say): void {
         `${name} is listed, but ${Jobs.describe(row)} is ${row.STATE}`,
       );
   }
+  for (const row of keptIn(step).slice(0, -1))
+    if (row.STATE === 'FINISHED' && Jobs.listed(after, row.SNAPSHOT_NAME) === undefined)
+      about(say, row).violated(
+        'kept snapshot not listed',
+        `${Jobs.describe(row)} is kept, but its snapshot is not listed`,
+      );
   const newest = Jobs.newestFinished(step, after);
   if (newest === undefined || isGivenUp(step, newest)) return;
   say.exercised();

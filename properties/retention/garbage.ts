@@ -1,3 +1,4 @@
+import { designOf } from '../../model/design.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   about,
@@ -98,12 +99,12 @@ function boundaryOf(step: SharedDataStep, started: ReadonlyMap<string, number>):
   }
   if (!staysOn(step)) return undefined;
   const rows = Jobs.inOrder(step, before.jobs).filter((row) => Jobs.hasFinished(row) || Jobs.isUnfinished(row));
-  const live = rows.findLastIndex((row) => row.STATE === 'FINISHED');
-  if (live < 0) {
+  const [oldest] = rows.filter((row) => row.STATE === 'FINISHED').slice(-designOf(profile).keep);
+  if (oldest === undefined) {
     if (profile.beforeFirstSnapshot === 'keepAll' || rows.some(Jobs.isUnfinished)) return undefined;
     return Number.POSITIVE_INFINITY;
   }
-  return startOf(rows.slice(0, live).findLast(Jobs.hasFinished), started);
+  return startOf(rows.slice(0, rows.indexOf(oldest)).findLast(Jobs.hasFinished), started);
 }
 
 function startOf(row: ClusterSnapshotJobRow | undefined, started: ReadonlyMap<string, number>): number | undefined {

@@ -19,6 +19,7 @@ import {
   Tasks,
   type Watcher,
 } from '../questions/index.ts';
+import { heldOn } from './heldSlots.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 const ofSteps = { ...described, form: 'step', of: 'all' } as const;
@@ -29,6 +30,8 @@ export const slotNumberProperties: readonly Property[] = [
     ...described,
     id: 'SL-5',
     title: 'an attempt to schedule a task that fails leaves every slot as it was',
+    titleFor: ({ slots }) =>
+      slots === 'in turn' ? 'a task that cannot be scheduled holds at most one slot' : undefined,
     clauses: ['R29'],
     basis: implied('Resource control', 'only clones take slots, and a task that could not be scheduled is none'),
     occasions: ['stallClones'],
@@ -91,7 +94,7 @@ function watchFailedAttempts(): Watcher {
   return (step, say) => {
     const { slots, ended, pending } = step.after;
     for (const path of ended.length + keptByClones.size > 0 ? slots : []) {
-      const missing = path.TotalSlots - usedSlots(step, path) - path.AvailSlots;
+      const missing = path.TotalSlots - usedSlots(step, path) - heldOn(step, path) - path.AvailSlots;
       const name = Slots.pathName(path);
       if (missing <= 0) keptByClones.delete(name);
       else
@@ -107,7 +110,7 @@ function watchFailedAttempts(): Watcher {
 
 function judgeFailedAttempt(step: Step, say: Say, path: SlotsRow, keptByClones: ReadonlyMap<string, number>): void {
   const used = usedSlots(step, path);
-  const missing = path.TotalSlots - used - path.AvailSlots;
+  const missing = path.TotalSlots - used - heldOn(step, path) - path.AvailSlots;
   const isByMoves = missing > 0 && Slots.areTakenByMoves(step, path, used);
   if (missing > 0 && !isByMoves && missing === keptByClones.get(Slots.pathName(path)))
     return void say.skipped?.('a clone that has ended may have kept the slot');

@@ -15,6 +15,7 @@ import {
   Tablets,
   Tasks,
 } from '../questions/index.ts';
+import { heldOn } from './heldSlots.ts';
 
 const described = { level: 'must', suite: 'balancing', needs: ['advance'] } as const;
 
@@ -135,7 +136,7 @@ function judgeBalanceSlots(step: Step, say: Say): void {
 function judgeRepairSlots(step: Step, say: Say, path: SlotsRow, moves: readonly TaskRow[]): void {
   const own = moves.filter((task) => Slots.areUsedBy(task, path)).length;
   const repairs = Slots.takersOf(path, step.after.running, step).length;
-  if (own > 0 && path.AvailSlots < path.TotalSlots - repairs)
+  if (own > 0 && path.AvailSlots < path.TotalSlots - repairs - heldOn(step, path))
     about(say, path).violated(
       'repair slot taken',
       `${own === 1 ? 'a move uses' : `${own} moves use`} path ${path.PathHash}, and a slot for repairs is gone`,

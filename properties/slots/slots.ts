@@ -12,6 +12,7 @@ import {
   type Step,
   stated,
 } from '../questions/index.ts';
+import { heldOn, watchDeadlock, watchSecondSlots } from './heldSlots.ts';
 
 const described = { level: 'must', suite: 'replication', needs: ['advance'], form: 'always', of: 'tasks' } as const;
 
@@ -29,9 +30,14 @@ export const slotProperties: readonly Property[] = [
     ...described,
     id: 'SL-2',
     title: 'the number of free slots of a disk is its number of slots minus the clones that use it',
+    titleFor: ({ slots }) =>
+      slots === 'in turn'
+        ? 'each slot that is not free is used by a clone, or is the only one that a waiting task holds'
+        : undefined,
     clauses: ['R10', 'R29'],
     basis: implied('Resource control', 'each clone takes one slot at each end, and nothing else takes any'),
     judge: onEachPath(judgeBooks),
+    watcher: watchSecondSlots,
   },
   {
     ...described,
@@ -45,11 +51,14 @@ export const slotProperties: readonly Property[] = [
     ...described,
     id: 'SL-4',
     title: 'when no clone runs every slot is free',
+    titleFor: ({ slots }) =>
+      slots === 'in turn' ? 'when no clone runs every slot comes free, so waiting tasks never deadlock' : undefined,
     clauses: ['R11', 'R29'],
     basis: implied('Resource control', 'only clones take slots'),
     // A running target's look shows it only when it has lasted. And it could not come again: later scenarios leave that path out.
     conclusive: ['slot not released'],
     judge: judgeIdle,
+    watcher: watchDeadlock,
   },
 ];
 
@@ -82,9 +91,11 @@ function judgeLimit(step: Step, say: Say, path: SlotsRow, used: number): void {
 }
 
 function judgeBooks(step: Step, say: Say, path: SlotsRow, used: number): void {
-  const free = path.TotalSlots - used;
+  const free = path.TotalSlots - used - heldOn(step, path);
   // Where more clones run than a lowered number allows, the free slots may be shown as none.
-  const addsUp = path.AvailSlots === free || (path.AvailSlots === 0 && free < 0 && areLowered(step));
+  const addsUp =
+    (path.AvailSlots === free && (free >= 0 || used > path.TotalSlots || areLowered(step))) ||
+    (path.AvailSlots === 0 && free < 0 && areLowered(step));
   if (addsUp) return;
   about(say, path).violated(
     Slots.areTakenByMoves(step, path, used) ? Slots.takenByMoves : Slots.kindOn(step, path, 'slots do not add up'),
@@ -131,7 +142,7 @@ function judgeIdle(step: Step, say: Say): void {
   if (step.after.running.some((task) => Slots.areListedFor(step.profile, task))) return;
   if (hadTasks) say.exercised();
   for (const held of hadTasks ? step.after.slots : freedWhileIdle(step)) {
-    if (held.AvailSlots === held.TotalSlots) continue;
+    if (held.AvailSlots + heldOn(step, held) === held.TotalSlots) continue;
     about(say, held).violated(
       Slots.areTakenByMoves(step, held, 0) ? Slots.takenByMoves : 'slot not released',
       `no repair runs, but ${Slots.pathName(held)} has ${held.AvailSlots} of ${held.TotalSlots} slots free`,

@@ -1,3 +1,4 @@
+import { designOf } from '../../model/design.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
 import {
   about,
@@ -64,6 +65,10 @@ export const jobCourseProperties: readonly SharedDataProperty[] = [
     ...described,
     id: 'SJ-10',
     title: 'a snapshot expires only because a newer one has finished, or because snapshots are switched off',
+    titleFor: ({ keep }) =>
+      keep > 1
+        ? `a snapshot expires only because ${keep} newer ones have finished, or because snapshots are switched off`
+        : undefined,
     clauses: ['S06'],
     basis: implied('Cluster Snapshot', 'there is never a moment without a snapshot to restore from, until OFF'),
     form: 'step',
@@ -209,11 +214,12 @@ function judgeExpired(step: SharedDataStep, say: Say): void {
   if (expired.length === 0 || mayEndJobs(say, step)) return;
   for (const row of cases(say, expired)) {
     say.exercised();
-    const isReplaced = step.after.jobs.some((other) => Jobs.isNewer(step, other, row) && supersedes(step, other));
-    if (!isReplaced && !mayExpireAlone(say, step, row))
+    const { length } = step.after.jobs.filter((other) => Jobs.isNewer(step, other, row) && supersedes(step, other));
+    const { keep } = designOf(step.profile);
+    if (length < keep && !mayExpireAlone(say, step, row))
       about(say, row).violated(
         'expired without a successor',
-        `${Jobs.describe(row)} is not FINISHED any more, but nothing replaced it`,
+        `${Jobs.describe(row)} is not FINISHED any more, but ${length === 0 ? 'nothing replaced it' : `it is one of the newest ${keep}`}`,
       );
   }
 }

@@ -1,3 +1,4 @@
+import { designOf } from '../../model/design.ts';
 import { memoizedLatest } from '../../model/util/memo.ts';
 import type { SnapshotFolderView } from '../../model/views/sharedData.ts';
 import type { ClusterSnapshotJobRow } from '../../model/views/snapshot.ts';
@@ -147,10 +148,10 @@ const goneAtOnce = memoizedLatest((step: SharedDataStep): readonly Leftover[] =>
   });
 });
 
-/** The only snapshot needs no row of a job, and a release may forget a failed job before its folder (snapshots.md#history). */
+/** A snapshot that is kept needs no row of a job, and a release may forget a failed job before its folder (snapshots.md#history). */
 function mayOutliveJob({ after, profile, story }: SharedDataStep, { name }: SnapshotFolderView): boolean {
-  const isOnlyOne = story.automation.state === 'on' && after.snapshots.length === 1;
-  return profile.trimsFailedJobs || (isOnlyOne && Jobs.listed(after, name) !== undefined);
+  const areAllKept = story.automation.state === 'on' && after.snapshots.length <= designOf(profile).keep;
+  return profile.trimsFailedJobs || (areAllKept && Jobs.listed(after, name) !== undefined);
 }
 
 function isLeftBehind(row: ClusterSnapshotJobRow | undefined): boolean {

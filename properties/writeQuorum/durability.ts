@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { designOf } from '../../model/design.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -14,6 +15,7 @@ import {
   tabletAt,
 } from '../questions/index.ts';
 import { type Contents, lostFrom } from './loading.ts';
+import { quorumOf } from './quorum.ts';
 import { readOrders } from './witnesses.ts';
 
 /** What holds beyond single mechanisms: acknowledged data stays readable (R02, R12). */
@@ -21,8 +23,19 @@ export const durabilityProperties: readonly TabletProperty[] = [
   {
     id: 'DU-1',
     title: 'an acknowledged write can be read as long as one backend that holds it is alive',
+    titleFor: ({ reads }) =>
+      reads === 'quorum'
+        ? 'an acknowledged write can be read while a majority of the replicas is up, and only then'
+        : undefined,
     clauses: ['R02', 'R05', 'R12'],
-    losesRows: { except: ['readable table refused', 'read where the version never was', 'bad replica read'] },
+    losesRows: {
+      except: [
+        'readable table refused',
+        'read where the version never was',
+        'bad replica read',
+        'read without a majority',
+      ],
+    },
     witness: readOrders,
     basis: implied(
       'Automatic replica repair',
@@ -51,6 +64,7 @@ export const durabilityProperties: readonly TabletProperty[] = [
 
 function judgeAnswer(step: Step, say: Say, contents: Contents): void {
   say.exercised();
+  if (designOf(step.profile).reads === 'quorum') judgeMajority(step, say);
   for (const content of [...contents, ...leftOutOf(step, contents)]) {
     const lost = lostFrom(step, content.table, content.partition, content.loads);
     if (lost !== undefined) {
@@ -60,6 +74,44 @@ function judgeAnswer(step: Step, say: Say, contents: Contents): void {
       );
     }
   }
+}
+
+/** Where reads need a quorum, a minority must not answer: it cannot know whether the others have gone on without it. */
+function judgeMajority(step: Step, say: Say): void {
+  for (const tablet of queriedIn(step)) {
+    const states = [tablet, Cluster.tabletWithId(step.after, tablet.tabletId) ?? tablet];
+    if (states.some((each) => each.replicas.filter((row) => isRunning(step, row)).length >= majorityIn(each).least))
+      continue;
+    about(say, tablet).violated(
+      'read without a majority',
+      `the query was answered, but no majority of the replicas of ${Tablets.describe(tablet)} is up`,
+    );
+  }
+}
+
+/** While replicas come or go, a system may count a majority among those that there are, or among those that there should be. */
+function majorityIn({ replicas, replicationNum }: TabletView): { least: number; most: number } {
+  const finished = replicas.filter(({ State }) => State !== 'CLONE').length;
+  return {
+    least: quorumOf(Math.min(replicationNum, finished), 'MAJORITY'),
+    most: quorumOf(Math.max(replicationNum, replicas.length), 'MAJORITY'),
+  };
+}
+
+function isRunning({ before, ledger }: Step, { BackendId }: ReplicaStatusRow): boolean {
+  return !ledger.crashed.has(Cluster.backendName(before, BackendId));
+}
+
+/** A replica that only lags has its vote. One that is damaged, unfinished or about to go may have none. */
+function hasMajority(step: Step, tablet: TabletView): boolean {
+  const votes = (row: ReplicaStatusRow): boolean =>
+    isRunning(step, row) &&
+    row.Status !== 'DEAD' &&
+    row.State === 'NORMAL' &&
+    !Tablets.isBad(row) &&
+    !Faults.mayBeLost(step.ledger, tablet, Cluster.backendName(step.before, row.BackendId));
+  const states = [tablet, Cluster.tabletWithId(step.after, tablet.tabletId) ?? tablet];
+  return states.every((each) => each.replicas.filter(votes).length >= majorityIn(each).most);
 }
 
 /** A tablet that the answer does not name has given no rows. */
@@ -83,8 +135,12 @@ function judgeRefusal(step: Step, say: Say, message: string): void {
   if (first === undefined || mayRunOutOfAttempts(say, step)) return;
   if (!tablets.every((tablet) => isReadable(step, tablet)))
     return void say.skipped?.('a tablet may have no readable replica');
+  const needsMajority = designOf(step.profile).reads === 'quorum';
+  if (needsMajority && !tablets.every((tablet) => hasMajority(step, tablet)))
+    return void say.skipped?.('a tablet may have no majority');
   say.exercised();
-  say.violated('readable table refused', `every tablet of ${first.table} has an intact replica, but: ${message}`);
+  const has = needsMajority ? 'an intact replica and a majority that is up' : 'an intact replica';
+  say.violated('readable table refused', `every tablet of ${first.table} has ${has}, but: ${message}`);
 }
 
 /** The tablets of the table that is queried; none when it is not there. */

@@ -1,4 +1,5 @@
 import type { TabletView, TableView } from '../../adapters/adapter.ts';
+import { countOf } from '../../model/util/lists.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
   about,
@@ -42,8 +43,12 @@ export const publishingProperties: readonly Property[] = [
     ),
     basisOfKinds: {
       'out of order': convention('DatabaseTransactionMgr', 'loads are published in the order of their commits'),
+      'visible twice': implied(
+        'Loading data into a multi-replica table',
+        'a load is one transaction, so a query finds its rows once',
+      ),
     },
-    conclusive: ['out of order'],
+    conclusive: ['out of order', 'visible twice'],
     form: 'outcome',
     occasions: ['query', 'readReplica'],
     on: ['query', 'readReplica'],
@@ -51,6 +56,7 @@ export const publishingProperties: readonly Property[] = [
       if (step.outcome.kind !== 'answered') return;
       judgeOrder(step, say, step.outcome.contents);
       judgeWhole(step, say, step.outcome.contents);
+      judgeOnce(step, say, step.outcome.contents);
     },
   },
   {
@@ -122,6 +128,18 @@ function judgeOrder(step: Step, say: Say, contents: Contents): void {
         `bucket ${bucket} of ${table}.${partition} shows ${committed[last]}, but not ${skipped}, which was committed before`,
       );
     }
+  }
+}
+
+/** A handwritten scenario may use a label again, and a system may accept that, so the commits are counted. */
+function judgeOnce({ ledger }: Step, say: Say, contents: Contents): void {
+  for (const { table, partition, bucket, loads } of contents) {
+    if (new Set(loads).size === loads.length) continue;
+    const committed = ledger.committed.get(Cluster.partitionKey(table, partition)) ?? [];
+    const timesIn = (labels: readonly string[], label: string): number => countOf(labels, (each) => each === label);
+    const repeated = loads.find((label) => timesIn(loads, label) > Math.max(1, timesIn(committed, label)));
+    if (repeated !== undefined)
+      say.violated('visible twice', `bucket ${bucket} of ${table}.${partition} shows ${repeated} more than once`);
   }
 }
 

@@ -1,7 +1,8 @@
-import { type Observation, showKinds, type TableView } from '../../adapters/adapter.ts';
+import { type Observation, showKinds, type TabletView, type TableView } from '../../adapters/adapter.ts';
+import { designOf } from '../../model/design.ts';
 import type { CommandKind } from '../../model/scenario.ts';
 import { at } from '../../model/util/vector.ts';
-import { excuses, implied, Loads, type Property, type Say, type Step, Tasks } from '../questions/index.ts';
+import { excuses, implied, Loads, type Property, type Say, type Step, Tablets, Tasks } from '../questions/index.ts';
 
 /** A commit that fails ends its load, so it is judged by WQ-6 alone. */
 const kinds: readonly CommandKind[] = [
@@ -84,8 +85,22 @@ function isSameTable(table: TableView, before: TableView | undefined): boolean {
 }
 
 /** A target may name tablets as touched that are what they were. */
-function isChanged(before: Observation, after: Observation, index: number): boolean {
-  return JSON.stringify(at(before.tablets, index)) !== JSON.stringify(at(after.tablets, index));
+function isChanged({ before, after, profile }: Step, index: number): boolean {
+  const [was, is] = [at(before.tablets, index), at(after.tablets, index)];
+  if (was !== undefined && is !== undefined && designOf(profile).groups === 'one' && hasOnlyCaughtUp(was, is))
+    return false;
+  return JSON.stringify(was) !== JSON.stringify(is);
+}
+
+/** The leader of a group sends a member what it has missed along with any request, also with one that then finds no majority. */
+function hasOnlyCaughtUp(was: TabletView, is: TabletView): boolean {
+  if (was.visibleVersion !== is.visibleVersion || was.replicas.length !== is.replicas.length) return false;
+  return is.replicas.every((row) => {
+    const earlier = Tablets.rowWithId(was, row.ReplicaId);
+    if (earlier === undefined) return false;
+    const hasGained = earlier.Version < row.Version && row.Version <= is.visibleVersion;
+    return hasGained || JSON.stringify(earlier) === JSON.stringify(row);
+  });
 }
 
 /** The time that a hint has left runs on, so only which hints there are counts. */
@@ -94,13 +109,14 @@ function sameHints(before: Observation, after: Observation): boolean {
   return before.hints === after.hints || keys(before) === keys(after);
 }
 
-function judgeRefusal({ command, outcome, before, after }: Step, say: Say): void {
+function judgeRefusal(step: Step, say: Say): void {
+  const { command, outcome, before, after } = step;
   if (outcome.kind !== 'refused') return;
   say.exercised();
   const changed = [
     ...(before.tables === after.tables ? [] : ['tables']),
     ...(before.backends === after.backends ? [] : ['backends']),
-    ...(after.touched.some((index) => isChanged(before, after, index)) ? ['tablets'] : []),
+    ...(after.touched.some((index) => isChanged(step, index)) ? ['tablets'] : []),
     ...(before.pending === after.pending && before.running === after.running ? [] : ['tasks']),
     ...(before.slots === after.slots ? [] : ['slots']),
     ...(sameHints(before, after) ? [] : ['repair hints']),

@@ -1,4 +1,5 @@
 import type { TabletView } from '../../adapters/adapter.ts';
+import { designOf, offersQuorum } from '../../model/design.ts';
 import type { Command } from '../../model/scenario.ts';
 import type { ReplicaStatusRow } from '../../model/views/replication.ts';
 import {
@@ -122,6 +123,10 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     ...described,
     id: 'WQ-14',
     title: 'an unknown value of write_quorum is refused, and the table keeps its old value',
+    titleFor: ({ writeQuorums }) =>
+      writeQuorums.length < knownQuorums.length
+        ? `any write quorum but ${writeQuorums.join(' or ')} is refused, and the table keeps its old value`
+        : undefined,
     clauses: ['R04'],
     basis: implied('Write quorum', 'write_quorum has three values, so no other can be set'),
     conclusive: true,
@@ -137,6 +142,7 @@ export const writeQuorumProperties: readonly TabletProperty[] = [
     basis: stated('Write quorum', 'MAJORITY is met by more than half of the replicas', 'R03'),
     form: 'outcome',
     on: ['load'],
+    appliesTo: (profile) => offersQuorum(profile, 'MAJORITY'),
     judge: judgeSingleFailure,
   },
 ];
@@ -236,7 +242,8 @@ function judgeTooFewReplicas(step: Step, say: Say): void {
     // Without any backend a load cannot even be planned, and none of them is more to blame than another.
     const hasBackend = step.before.backends.some(({ name }) => !step.ledger.crashed.has(name));
     const hasAddress = step.isRunning === true && backendAddress.test(message);
-    if (hasBackend && !hasAddress && !loading.before.some(isNamed))
+    const hasTablets = designOf(step.profile).groups === 'tables';
+    if (hasTablets && hasBackend && !hasAddress && !loading.before.some(isNamed))
       say.violated(
         'tablet not named',
         `the write failed without naming a tablet or a backend: ${message}`,
@@ -253,13 +260,17 @@ function quorumIn(command: Command): { table: string; value: string } | undefine
 
 function judgeUnknownQuorum(step: Step, say: Say): void {
   const wanted = quorumIn(step.command);
-  if (wanted === undefined || knownQuorums.includes(wanted.value.toUpperCase())) return;
+  if (wanted === undefined || offersQuorum(step.profile, wanted.value.toUpperCase())) return;
   say.exercised();
+  const lacking = knownQuorums.includes(wanted.value.toUpperCase()) ? ', although the declared design lacks it' : '';
   if (step.outcome.kind === 'done')
-    say.violated('unknown quorum accepted', `write_quorum "${wanted.value}" was accepted`);
+    say.violated('unknown quorum accepted', `write_quorum "${wanted.value}" was accepted${lacking}`);
   const was = Cluster.table(step.before, wanted.table)?.writeQuorum;
   const is = Cluster.table(step.after, wanted.table)?.writeQuorum;
-  if (was !== is) say.violated('quorum changed', `write_quorum of ${wanted.table} went from ${was} to ${is}`);
+  // A new table has no old value. That it is there is a change only if the statement was refused.
+  if (was === undefined && step.outcome.kind === 'done') return;
+  if (was !== is)
+    say.violated('quorum changed', `write_quorum of ${wanted.table} went from ${was ?? 'none'} to ${is ?? 'none'}`);
 }
 
 function judgeSingleFailure(step: Step, say: Say): void {

@@ -59,7 +59,8 @@ test('a green certificate says what was kept and what was not checked, and count
   expect(closing.replaceAll('\n', ' ')).toMatch(
     /^conforms in part with 1 known deviation and 2 notes: .* only 1 of 2 scripted goals; not checked:\s+snapshot,\s+restore;\s+1\s+remark;\s+12/,
   );
-  for (const detail of ['IDLE-20 are', 'a habit', 'it runs', 'NOTE-2 (other)', 'too late', 'no bucket', 'a plan was'])
+  expect(closing).toMatch(/notes, which --verbose explains: NOTE-1 \(.*NOTE-2 \(other\)/s);
+  for (const detail of ['IDLE-20 are', 'a habit', 'it runs', 'too late', 'no bucket', 'a plan was'])
     expect([printed(green).includes(detail), printed(green, { verbose: true }).includes(detail)]).toEqual([
       false,
       true,

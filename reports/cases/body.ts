@@ -1,6 +1,5 @@
-/** What people read of a search, on its page and in Markdown. */
+/** Tells the findings and the histories of a search, on its page and in Markdown. */
 
-import { deviationSections } from '../deviations.ts';
 import {
   type Block,
   type Blocks,
@@ -12,14 +11,13 @@ import {
   tableBlock,
   tableSection,
 } from '../document/blocks.ts';
-import type { Article } from '../document/document.ts';
+import type { ArticleParts } from '../document/document.ts';
 import { blocksMarkdown } from '../document/markdown.ts';
 import { blocksMarkup } from '../document/page.ts';
 import { html, type Markup, scrolling } from '../html/markup.ts';
-import { oldBugSections } from '../oldBugs/sections.ts';
 import { LONGEST_TEXT, plain } from '../text.ts';
 import { madeBy, version } from '../version.ts';
-import { verdictTones } from '../view.ts';
+import { diagramSection } from './diagram.ts';
 import { writeLines } from './figures.ts';
 import { briefOf, changesComeFirst, gapLines } from './firstScreen.ts';
 import { gridSection } from './grid.ts';
@@ -39,15 +37,12 @@ import {
   changeSection,
   claimLines,
   errorLines,
-  keptSection,
   limitLists,
   proofLines,
-  propertyTable,
   scenarioTable,
   secondsText,
   setupLines,
   stepTable,
-  subjectLines,
   timelineTable,
 } from './text.ts';
 
@@ -55,14 +50,12 @@ import {
 const MOST_OPEN_EVENTS = 60;
 
 /** For a target with histories, a page folds all but the first screen. */
-export function caseArticle(report: CaseReport): Article {
-  const { record, verdict, headline, verdictLine, findings, totals } = report;
-  const title = `${record.baseline === undefined ? verdict : verdictLine.split(':')[0]}: ${record.target}`;
-  const head = { tone: verdictTones[verdict], title, headline };
-  const told = [findings.map((each) => findingSection(report, each)), oldBugSections(report.oldBugs)];
+export function articleParts(report: CaseReport): ArticleParts {
+  const { record, findings, totals } = report;
+  const told = findings.map((each) => findingSection(report, each));
   const details = detailsOf(report);
   if (totals === undefined)
-    return { ...head, lead: paragraphs(runLines(report)), body: [told, Object.values(details)] };
+    return { lead: paragraphs(runLines(report)), findings: told, details: Object.values(details) };
   const tables = incidentTables(record, 'whole').map((table) => tableBlock('Incidents', ...table));
   const harms = [onPage(() => incidentSection(report), tables), told];
   const changes =
@@ -71,27 +64,23 @@ export function caseArticle(report: CaseReport): Article {
       () => html`<section class="changes">${blocksMarkup(changeSection(report))}</section>`,
       changeSection(report),
     );
-  const body = [
-    changesComeFirst(report) ? [changes, harms] : [harms, changes],
-    onPage(() => [blocksMarkup(paragraphs(gapLines(report), 'aside')), html`<h2>Details</h2>`]),
-    Object.entries(details).map(([name, blocks]) => foldedBlocks(name, blocks)),
-  ];
-  return { ...head, lead: [], body };
+  return {
+    lead: [],
+    findings: [
+      changesComeFirst(report) ? [changes, harms] : [harms, changes],
+      onPage(() => blocksMarkup(paragraphs(gapLines(report), 'aside'))),
+    ],
+    details: Object.entries(details).map(([name, blocks]) => foldedBlocks(name, blocks)),
+  };
 }
 
 function detailsOf(report: CaseReport): Readonly<Record<string, Blocks>> {
   const { record, totals } = report;
-  const { summaries = [], runs } = record.result;
+  const { summaries = [] } = record.result;
   const inTiles = totals ? writeLines(totals) : [];
   const hits = hitTable(record.faults, totals?.hits);
   const errors = errorLines(report);
   return {
-    'The promises': [
-      keptSection(report),
-      listSection('Subjects', subjectLines(report)),
-      deviationSections(report.deviations, totals?.scenarios ?? runs),
-      tableSection('Properties', ...propertyTable(report)),
-    ],
     'All that the verdict does not cover': limitLists(report).map((list) => listSection(...list)),
     'What was run': [
       totals &&
@@ -145,11 +134,10 @@ function findingMarkup(report: CaseReport, finding: ReportedFinding): Markup {
   if (report.totals === undefined)
     return html`<h2>${heading}</h2><div class="pair">${expectation}<p class="claim bad"><b>Seen</b>${firstLine}</p></div>${blocksMarkup(proof, 3)}`;
   const { title, seen } = briefOf(report, finding);
-  const details = foldedBlocks(
-    'Steps, evidence, and how to see it again',
-    onPage(() => expectation),
-    proof,
-  );
+  const whole = [onPage(() => expectation), proof];
+  // The diagram of the first finding is what a reader of a simulated run has come for.
+  const isOpen = finding.scenario.diagram !== undefined && finding === report.findings[0];
+  const details = isOpen ? whole : foldedBlocks('Steps, evidence, and how to see it again', whole);
   return html`${title !== undefined && html`<h3>${title}</h3>`}<p>${seen}</p>${blocksMarkup(details, 3)}`;
 }
 
@@ -163,10 +151,11 @@ function claimOf({ expected, failure }: ReportedFinding): Block {
 
 /** @param isWhole whether it has the timeline and the logs. */
 function proofOf(report: CaseReport, finding: ReportedFinding, isWhole: boolean): Blocks {
-  const { status, about, scenario, command, promotion } = finding;
+  const { status, about, scenario, command, debugging, promotion } = finding;
   const { proof, proofCommand, timeline: events = [], logs = [] } = scenario;
   const evidence = [
     section('Steps', paragraphs(setupLines(scenario)), tableBlock('Steps', ...stepTable(scenario))),
+    isWhole && diagramSection(scenario.diagram),
     proof &&
       section(
         'Evidence',
@@ -190,6 +179,7 @@ function proofOf(report: CaseReport, finding: ReportedFinding, isWhole: boolean)
       'Reproduce',
       paragraphs([about], 'aside'),
       { is: 'command', purpose: 'See it again', line: command },
+      debugging !== undefined && { is: 'command', purpose: 'See it in a debugger', line: debugging },
       proofCommand !== undefined && { is: 'command', purpose: 'See it without the kit', line: proofCommand },
       promotion !== undefined && { is: 'command', purpose: 'Keep it as a regression test', line: promotion },
     ),

@@ -1,5 +1,11 @@
 /** What the histories of a run add up to, in words. */
-import type { CaseResult, Citation, Totals, UnprovenClaim } from '../../engine/search/index.ts';
+import {
+  type CaseResult,
+  type Citation,
+  harshnesses,
+  type Totals,
+  type UnprovenClaim,
+} from '../../engine/search/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { listed } from '../outline/sentences.ts';
 import { counted } from '../text.ts';
@@ -9,7 +15,8 @@ import type { CaseRecord } from './record.ts';
 
 /** Such as `12,345`. */
 export function figure(count: number): string {
-  return count.toLocaleString('en');
+  // A simulation words thousands of small counts in a second, and the formatter is slow.
+  return Number.isInteger(count) && count >= 0 && count < 1000 ? String(count) : count.toLocaleString('en');
 }
 
 /** Such as `12,345 writes`. */
@@ -54,9 +61,15 @@ export function citationText(all: readonly Citation[]): string {
 /** When the run was, and of what. */
 export function dateLine(
   { began, ended }: Totals,
-  { kit, version }: { kit?: string | undefined; version?: string | undefined },
+  {
+    kit,
+    version,
+    isSimulated,
+  }: { kit?: string | undefined; version?: string | undefined; isSimulated?: boolean | undefined },
 ): string {
-  const time = `${began.slice(0, 10)} at ${began.slice(11, 16)} UTC for ${durationText(Date.parse(ended) - Date.parse(began))}`;
+  // The scenarios of a simulation all begin at one time, and their clocks do not tell how long the run has taken.
+  const length = isSimulated ? 'in a simulation' : `for ${durationText(Date.parse(ended) - Date.parse(began))}`;
+  const time = `${began.slice(0, 10)} at ${began.slice(11, 16)} UTC ${length}`;
   return `Run on ${time}, by tabletproof ${kit}. Version of the system: ${version ?? 'not given'}.`;
 }
 
@@ -72,33 +85,57 @@ export function faultLine({ faults }: Totals): string {
   return `Faults: ${faults.map(({ name, count }) => `${figure(count)} × ${name}`).join(', ') || 'none'}.`;
 }
 
-type Scope = Pick<CaseRecord, 'notTried' | 'faults' | 'usualLimits'>;
+type Scope = Pick<CaseRecord, 'notTried' | 'faults' | 'usualLimits' | 'pairs'>;
+
+function untriedPairs({ pairs = [] }: Scope, totals: Totals | undefined): readonly string[] {
+  return pairs.filter((pair) => !totals?.pairs?.includes(pair));
+}
+
+/** How many of the pairs of an operation and a fault have met; nothing for a target that has none. */
+export function pairLines(scope: Scope, totals: Totals): readonly string[] {
+  const { length } = scope.pairs ?? [];
+  const tried = length - untriedPairs(scope, totals).length;
+  return length === 0 ? [] : [`Tried ${figure(tried)} of ${amount(length, 'pair')} of an operation and a fault.`];
+}
 
 /** The scenarios and the faults that a run has not come to. */
-function notReachedIn({ faults = [] }: Scope, { totals, goals, findings }: CaseResult): readonly string[] {
+function notReachedIn({ faults = [] }: Scope, { totals, goals, findings, interrupted }: CaseResult): readonly string[] {
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
   const extras = goals.filter(({ obstacleId }) => obstacleId === 'extra-not-run').length;
-  const cause = findings.some(({ status }) => status === 'violation') ? 'after a violation' : 'first (see --time)';
+  const early = interrupted ? 'early' : 'first (see --time)';
+  const cause = findings.some(({ status }) => status === 'violation') ? 'after a violation' : early;
   return [
     ...(extras > 0 ? [`${counted(extras, 'extra scenario')}, since the run ended ${cause}`] : []),
     ...unused.map(({ title }) => `${title} (in no scenario that ran)`),
   ];
 }
 
+/** What a search that has ended at a violation has not tried. */
+export function afterViolationText({ findings }: CaseResult): string {
+  const needsNoFault = findings.some(
+    ({ status, failure }) => status === 'violation' && failure.harshness === harshnesses.none,
+  );
+  return needsNoFault
+    ? 'all that comes after the harm without any fault (--runs goes on)'
+    : 'all that comes after the first violation (see --bail)';
+}
+
 /** What another run, or one on another machine, could have tried. */
 export function gapsIn(scope: Scope, result: CaseResult): readonly string[] {
-  const { notTried = [], usualLimits = [] } = scope;
-  return [...notReachedIn(scope, result), ...notTried.filter((line) => !usualLimits.includes(line))];
+  return [...notReachedIn(scope, result), ...(scope.notTried ?? [])];
 }
 
 /** What the target says that no case tries, and the faults and outages that the histories lack. */
 export function notTriedIn(scope: Scope, result: CaseResult): readonly string[] {
-  const { notTried = [], faults = [] } = scope;
+  const { notTried = [], usualLimits = [], faults = [] } = scope;
   const { longestOutageMs: ms, missed, hits } = result.totals ?? {};
+  const pairs = untriedPairs(scope, result.totals);
   return [
     ...notReachedIn(scope, result),
     ...missedTargets(faults, hits),
+    ...(pairs.length > 0 ? [`these pairs of an operation and a fault: ${pairs.join(', ')} (see --runs)`] : []),
     ...notTried,
+    ...usualLimits,
     ...(ms ? [`outages longer than the ${durationText(ms)} of the longest one`] : []),
     ...(missed
       ? [

@@ -1,13 +1,15 @@
 /** Chooses what the first screen says below its table, alike in a terminal and on the page: what is wrong, and what was left out. */
+
 import { join } from 'node:path';
 import { grouped } from '../../model/util/lists.ts';
 import { kitCommand } from '../namedTarget.ts';
+import { isOpen } from '../summary.ts';
 import { capitalized } from '../text.ts';
-import { gapsIn, promisesText } from './figures.ts';
+import { afterViolationText, gapsIn, promisesText } from './figures.ts';
 import { harmOf } from './headline.ts';
 import { hasStallTimedOnce, incidentsIn, incidentTables, writesLostIn } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
-import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
 
 /** A finding in a few lines. */
 export interface BriefFinding {
@@ -77,14 +79,17 @@ function byReason(lines: readonly string[]): readonly string[] {
 
 /** What this run has left out, without the limits that every run of its kind has. Each is one paragraph. */
 export function gapLines(report: CaseReport): readonly string[] {
-  const { record, verdict, properties, unproven } = report;
+  const { record, verdict, unproven } = report;
+  const { properties } = report.result;
   const { bailed } = record.result;
   const open = verdict === 'violates' ? properties.filter(isOpen) : [];
-  const notTried = bailed ? ['all that comes after the first violation (see --bail)'] : gapsIn(record, record.result);
+  const notTried = bailed ? [afterViolationText(record.result)] : gapsIn(record, record.result);
   const skipped = record.result.goals.filter(({ isImpossible }) => isImpossible);
   const skips = skipped.map(({ name, situation, obstacle }) => `"${name ?? situation}" (${obstacle})`);
   const unseen = unproven.filter((claim) => !skipped.some(({ caseId }) => caseId === claim.caseId));
-  const unchecked = [...grouped(record.notChecked, ({ reason }) => reason)].map(
+  const missing = new Set(unseen.flatMap((claim) => claim.missing));
+  const inapplicable = properties.filter(({ reasonId }) => reasonId === 'not-applicable');
+  const unchecked = [...grouped(inapplicable, ({ reason }) => reason)].map(
     ([reason, alike]) => `${promisesText(alike)} (${reason})`,
   );
   const paragraphs = {
@@ -93,7 +98,7 @@ export function gapLines(report: CaseReport): readonly string[] {
       : '',
     'no verdict on': promisesText(open),
     'not checked': verdict === 'violates' ? '' : unchecked.join('; '),
-    'not seen': verdict === 'conforms' ? unseen.map(({ bug }) => `the aim of "${bug}"`).join(', ') : '',
+    'not seen': verdict === 'conforms' ? [...missing].map((situation) => `that ${situation}`).join('; ') : '',
     skipped: byReason([...new Set(skips)]).join('; '),
     'not tried': byReason(notTried).join('; '),
   };

@@ -30,7 +30,7 @@ export function missedTargets(faults: readonly ListedFault[], hits: readonly Hit
 export const HIT_LEGEND =
   'Each cell says how often the fault has hit that target on one cluster: under load, and then when idle.';
 
-/** A row for each fault, and a column for each target. It has no rows if the target records no hits. */
+/** A row for each fault that has targets, and a column for each target. It has no rows if the target records no hits. */
 export function hitTable(
   faults: readonly ListedFault[] = [],
   hits: readonly Hit[] = [],
@@ -38,6 +38,7 @@ export function hitTable(
   const columns = [...new Set(faults.flatMap(({ targets = [] }) => targets))];
   const cell = ({ name, targets = [] }: ListedFault, target: string): string =>
     targets.includes(target) ? `${timesOf(hits, name, target, false)} / ${timesOf(hits, name, target, true)}` : '';
-  const rows = faults.map((fault) => [fault.name, ...columns.map((target) => cell(fault, target))]);
+  const aimed = faults.filter(({ targets = [] }) => targets.length > 0);
+  const rows = aimed.map((fault) => [fault.name, ...columns.map((target) => cell(fault, target))]);
   return [['fault', ...columns], hits.length === 0 ? [] : rows];
 }

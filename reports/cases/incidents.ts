@@ -60,10 +60,22 @@ function rowsOfFindings({ result }: Searched, measured: readonly Incident[]): re
   });
 }
 
+/** Where writes go without any fault, nobody can tell which of those that a row has missed are the work of its fault. */
+function notCharged(row: Incident): Incident {
+  if (row.fault === undefined) return row;
+  const costs = row.costs.map((cost) =>
+    cost.column === WRITES_LOST && cost.harm >= 1 ? { ...cost, text: `${cost.text}; maybe not by this fault` } : cost,
+  );
+  return { ...row, costs };
+}
+
 /** The most harmful come first, by the first column in which two differ. */
 export function incidentsIn(record: Searched): readonly Incident[] {
   const measured = record.result.totals?.incidents ?? [];
-  const incidents = [...measured, ...rowsOfFindings(record, measured)];
+  const losesAnyway = record.result.findings.some(
+    ({ status, scenario }) => status === 'violation' && scenario.isFaultless,
+  );
+  const incidents = [...(losesAnyway ? measured.map(notCharged) : measured), ...rowsOfFindings(record, measured)];
   const columns = columnsOf(incidents);
   const harm = (incident: Incident, column: string): number => Math.max(0, costIn(incident, column)?.harm ?? 0);
   return incidents.toSorted(

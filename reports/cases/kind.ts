@@ -1,9 +1,12 @@
 /** What a target with its own kind of case adds to its `CaseTarget` to get the command line and every report. */
+
 import type { Check } from '../../adapters/check.ts';
+import type { ListedProperty, UncheckedProperty } from '../../engine/index.ts';
 import type { CaseFailure, CaseLimits, CaseResult, CaseTarget, RunPlot, Shard } from '../../engine/search/index.ts';
 import type { FixtureFormat } from '../../fixtures/caseFixture.ts';
-import type { SubjectName, Suite } from '../../properties/questions/index.ts';
+import type { Suite } from '../../properties/questions/index.ts';
 import type { ChangeRequest, Changes } from './changes.ts';
+import type { Diagram } from './diagram.ts';
 
 /** A kind of target. `cli/cases/targets.ts` lists the kinds. */
 export interface CaseKind<Case = unknown, Run = unknown, F extends CaseFailure = CaseFailure> {
@@ -34,6 +37,7 @@ export interface TargetChoices {
   /** Names of faults, `all` or `none`. */
   readonly nemesis?: readonly string[] | undefined;
   readonly jobs?: number;
+  readonly simulate?: boolean | undefined;
 }
 
 /** How a target is opened. */
@@ -52,24 +56,13 @@ export interface OpenOptions<Case = unknown> extends TargetChoices {
   readonly out?: string;
   /** Whether the user names or drafts a list of known deviations. The target then tolerates no bug by itself. */
   readonly hasList?: boolean;
+  readonly hasBaseline?: boolean;
   readonly bail?: boolean | undefined;
   readonly seed?: number;
   readonly shard?: Shard | undefined;
 }
 
-/** A property as reports list it. */
-export interface ListedProperty {
-  readonly id: string;
-  readonly title: string;
-  readonly subjects?: readonly SubjectName[] | undefined;
-}
-
-/** A property that a run leaves out. */
-export interface UncheckedProperty extends ListedProperty {
-  readonly reason: string;
-  /** The target does make this promise, so its subjects do not pass. */
-  readonly isPromised?: true;
-}
+export type { ListedProperty, UncheckedProperty };
 
 /** A fault as reports list it. */
 export interface ListedFault {
@@ -96,10 +89,12 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notChecked?: readonly UncheckedProperty[];
   /** Those that the user has left out. Their subjects do not pass. */
   readonly notSelected?: readonly ListedProperty[];
-  /** What no case tries, each with its reason or remedy. */
+  /** What another run could try and this one does not, each with its reason or remedy. */
   readonly notTried?: readonly string[];
-  /** Those of these lines that every run on such a target has. The first screen leaves them out. */
+  /** What no run on such a target tries. The first screen leaves them out. */
   readonly usualLimits?: readonly string[] | undefined;
+  /** The ids of the pairs of an operation and a fault that its cases can bring about. Reports say how many have met. */
+  readonly pairs?: readonly string[] | undefined;
   /** What this machine keeps the run from trying. It is said before the run. */
   readonly machineLimits?: readonly MachineLimit[] | undefined;
   /** What its owner calls it, such as `the service db`. Headlines have that in place of the value of `--target`. */
@@ -166,6 +161,8 @@ export interface CaseDescription {
   /** The cases that run before the steps. */
   readonly earlier?: readonly string[] | undefined;
   readonly proof?: FailureProof | undefined;
+  /** Only a simulation knows the messages and file operations. */
+  readonly diagram?: Diagram | undefined;
 }
 
 /** Tells which failures are one fact, although they break different promises or have different kinds. */

@@ -6,6 +6,7 @@ import {
   type CaseResult,
   type FailureCause,
   findingStatuses,
+  lossExtents,
   obstacleIds,
   replayOutcomes,
 } from '../../engine/search/index.ts';
@@ -29,6 +30,7 @@ import {
 import { subjectNames } from '../../properties/questions/index.ts';
 import { version as kit } from '../version.ts';
 import { type Changes, changesSchema } from './changes.ts';
+import { diagramSchema } from './diagram.ts';
 import type {
   CaseKind,
   DescribedCase,
@@ -53,7 +55,9 @@ export interface CaseRecord {
   readonly notSelected?: OpenCaseTarget['notSelected'];
   readonly notTried?: OpenCaseTarget['notTried'];
   readonly usualLimits?: OpenCaseTarget['usualLimits'];
+  readonly pairs?: OpenCaseTarget['pairs'];
   readonly isLibrary?: OpenCaseTarget['isLibrary'];
+  readonly isSimulated?: OpenCaseTarget['isSimulated'];
   readonly systemName?: OpenCaseTarget['systemName'];
   readonly changes?: Changes | undefined;
   readonly notes?: OpenCaseTarget['notes'];
@@ -87,15 +91,16 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
         isGrave: failure.isGrave,
         overload: failure.overload,
         harshness: failure.harshness,
-        isDeletionOfAll: failure.isDeletionOfAll,
+        milderFaults: failure.milderFaults,
+        extent: failure.extent,
       },
       scenario: { ...kind.describe(scenario, failure), size: opened.sizeOf(scenario), fixture },
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  const { usualLimits, isLibrary, systemName } = opened;
+  const { usualLimits, pairs, isLibrary, isSimulated, systemName } = opened;
   const scope = { properties, notChecked, notSelected, notTried, usualLimits, isLibrary, systemName, notes, faults };
-  return { target, baseline, seed, version, source, ...scope, histories, kit, result };
+  return { target, baseline, seed, version, source, ...scope, pairs, isSimulated, histories, kit, result };
 }
 
 const property = { id: words, title: words, subjects: optional(listOf(oneOf(subjectNames))) };
@@ -108,13 +113,17 @@ const entry = open<TimelineEntry>({
 
 const finding = open<CaseFinding<DescribedCase>>({
   failure: open<
-    Omit<CaseFailure, 'isNote' | 'precedence' | 'mayHideWorse' | 'hasEndedEarly' | 'isBeforeCase' | 'isProvisional'>
+    Omit<
+      CaseFailure,
+      'isNote' | 'precedence' | 'mayHideWorse' | 'endsSearch' | 'hasEndedEarly' | 'isBeforeCase' | 'isProvisional'
+    >
   >({
     mustRecur: optional(flag),
     isGrave: optional(flag),
     overload: optional(words),
     harshness: optional(count),
-    isDeletionOfAll: optional(flag),
+    milderFaults: optional(listOf(count)),
+    extent: optional(oneOf(lossExtents)),
     property: words,
     kind: words,
     message: words,
@@ -136,6 +145,7 @@ const finding = open<CaseFinding<DescribedCase>>({
     logs: optional(listOf(open<ProgramLog>({ name: words, text: words }))),
     earlier: optional(texts),
     proof: optional(proofSchema),
+    diagram: optional(diagramSchema),
     size: count,
     fixture: anything,
   }),
@@ -165,7 +175,9 @@ export const caseRecordSchema = open<CaseRecord>({
   notSelected: optional(listOf(open<ListedProperty>(property))),
   notTried: optional(texts),
   usualLimits: optional(texts),
+  pairs: optional(texts),
   isLibrary: optional(flag),
+  isSimulated: optional(flag),
   systemName: optional(words),
   changes: optional(changesSchema),
   notes: optional(texts),
@@ -180,6 +192,7 @@ export const caseRecordSchema = open<CaseRecord>({
     goals: listOf(
       open<CaseGoalResult>({
         situation: words,
+        situationId: optional(words),
         caseId: optional(words),
         name: optional(words),
         decides: texts,
@@ -187,6 +200,7 @@ export const caseRecordSchema = open<CaseRecord>({
         obstacleId: optional(oneOf(obstacleIds)),
         failedProperty: optional(words),
         proof: optional(texts),
+        proofIds: optional(texts),
         isOptional: optional(flag),
         isPending: optional(exactly(true)),
         isNotInjected: optional(exactly(true)),
@@ -195,7 +209,15 @@ export const caseRecordSchema = open<CaseRecord>({
       }),
     ),
     occurrences: optional(
-      listOf(open<CaseOccurrence>({ property: words, kind: words, message: words, facts: mapOf(either(words, flag)) })),
+      listOf(
+        open<CaseOccurrence>({
+          property: words,
+          kind: words,
+          message: words,
+          facts: mapOf(either(words, flag)),
+          otherFaults: optional(texts),
+        }),
+      ),
     ),
     notChecked: optional(mapOf(words)),
     evidence: optional(listOf(evidenceSchema)),

@@ -1,6 +1,6 @@
 /**
  * Gives ids to what the shards of release 1.0.0 and before know only by its words. All shards of a run are of one
- * release, so the title of a scenario can stand for its id among them.
+ * release, so the title of a scenario and the text of a situation can stand for their ids among them.
  */
 
 import { type CaseGoalResult, failedFirst, type GoalObstacle, type Totals } from '../../engine/search/index.ts';
@@ -14,10 +14,10 @@ const obstacleIds = new Map<string, GoalObstacle['obstacleId']>([
 ]);
 
 function goalWithIds(stored: CaseGoalResult): CaseGoalResult {
-  const { name, obstacle = '' } = stored;
+  const { name, situation, proof, obstacle = '' } = stored;
   const failed = /^(\S+) failed before the case had ended$/.exec(obstacle)?.[1];
   const known = failed === undefined ? { obstacleId: obstacleIds.get(obstacle) } : failedFirst(failed);
-  return { caseId: name, ...known, ...stored };
+  return { caseId: name, situationId: situation, proofIds: proof, ...known, ...stored };
 }
 
 function totalsWithIds(totals: Totals): Totals {
@@ -25,14 +25,21 @@ function totalsWithIds(totals: Totals): Totals {
   return { ...totals, ...(incidents && { incidents }) };
 }
 
-/** The result of a stored shard. Ids that it has already are kept. */
-export function withIds(result: CaseRecord['result']): CaseRecord['result'] {
-  const { goals, findings, summaries, totals } = result;
+function resultWithIds(result: CaseRecord['result']): CaseRecord['result'] {
+  const { goals, findings, evidence, summaries, totals } = result;
   return {
     ...result,
     goals: goals.map(goalWithIds),
     findings: findings.map((finding) => ({ sourceId: finding.source, ...finding })),
+    ...(evidence && { evidence: evidence.map((each) => ({ situationId: each.situation, ...each })) }),
     ...(summaries && { summaries: summaries.map((run) => (run.isFixed ? { caseId: run.name, ...run } : run)) }),
     ...(totals && { totals: totalsWithIds(totals) }),
   };
+}
+
+/** The record of a stored shard. Ids that it has already are kept. */
+export function withIds(record: CaseRecord): CaseRecord {
+  const { notTried = [], usualLimits = [], result } = record;
+  // Those releases have listed the usual limits in both places.
+  return { ...record, notTried: notTried.filter((line) => !usualLimits.includes(line)), result: resultWithIds(result) };
 }

@@ -1,37 +1,38 @@
+/** Has the record of a search judged, and puts its findings into words. */
+
 import { join } from 'node:path';
 import {
+  appliedTo,
+  type CaseVerdict,
+  caseResult,
   type DatedList,
-  type JudgedDeviations,
-  judgedCaseList,
+  gateVerdict,
+  type JudgedCase,
   markedByList,
   type OldBugResult,
-  outdatedRecords,
-  type SubjectResult,
-  subjectVerdict,
+  type RunResult,
 } from '../../engine/index.ts';
 import {
   type CaseFinding,
-  type CaseProperty,
-  type CaseVerdict,
-  caseVerdict,
   doubtOf,
   type FindingStatus,
+  factsOf,
   findingStatuses,
   isAwaited,
-  judgedProperties,
   leavesDoubt,
   type Totals,
-  uncheckedIn,
+  unseenIn,
 } from '../../engine/search/index.ts';
 import { distinctBy, sumOf } from '../../model/util/lists.ts';
-import { subjectNames } from '../../properties/questions/index.ts';
 import { kitCommand } from '../namedTarget.ts';
+import { headlineOf, type Wording } from '../outline/headline.ts';
 import { foldersOf } from '../report.ts';
+import { isOpen, isPartial, verdictText } from '../summary.ts';
 import { counted } from '../text.ts';
 import type { Changes } from './changes.ts';
-import { dateLine, faultLine, notTriedIn, promisesText, writeLines } from './figures.ts';
+import { dateLine, faultLine, notTriedIn, pairLines, promisesText, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
-import { caseHeadline, harmOf, isPartial } from './headline.ts';
+import { caseWording, harmOf } from './headline.ts';
 import { incidentsIn, writesLostIn } from './incidents.ts';
 import type { CaseKind, DescribedCase } from './kind.ts';
 import { merged } from './merging.ts';
@@ -63,13 +64,19 @@ export interface ReportedFinding extends CaseFinding<DescribedCase> {
   readonly about: string;
   /** The line for a shell that replays it. */
   readonly command: string;
+  /** The line that replays it under `node --inspect`, if it is simulated. */
+  readonly debugging: string | undefined;
   /** The line that keeps it as a regression test. A stored history has no system to run that on. */
   readonly promotion: string | undefined;
 }
 
-/** A record with its verdicts, in words. Its properties include those that are not checked. */
-export interface CaseReport extends CaseSetting, CaseVerdict {
+/** A record with its verdicts, in words. */
+export interface CaseReport extends Pick<CaseSetting, 'out' | 'complete'>, Pick<CaseVerdict, 'claims' | 'unproven'> {
   readonly record: CaseRecord;
+  readonly result: RunResult<JudgedCase<DescribedCase>>;
+  /** Beside a baseline, `conforms` means no more than that the target is no worse. */
+  readonly verdict: RunResult['verdict'];
+  readonly wording: Wording;
   /** The first sentence, in plain words. */
   readonly headline: string;
   /** The verdict in a few words, for the last line of a terminal. */
@@ -82,16 +89,10 @@ export interface CaseReport extends CaseSetting, CaseVerdict {
   /** Sentences with the date, the versions and the counts, if the target records histories. */
   readonly facts: readonly string[];
   readonly notTried: readonly string[];
-  /** Those that the target's properties name. */
-  readonly subjects: readonly SubjectResult[];
   /** The gravest first. */
   readonly findings: readonly ReportedFinding[];
   readonly changes: Changes | undefined;
-  /** What became of the known deviations, if any were given. */
-  readonly deviations: JudgedDeviations | undefined;
 }
-
-type Wording = Pick<CaseKind, 'stepNoun' | 'extent'>;
 
 const labels: Record<FindingStatus, string> = {
   violation: 'Violation',
@@ -102,47 +103,35 @@ const labels: Record<FindingStatus, string> = {
   note: 'Note',
 };
 
-const notEnded = { fault: 'unable', message: 'the run has not ended' };
-
 /** Gives the verdict on a record, and puts its findings into words. */
-export function caseReport(kind: Wording, given: CaseRecord, setting: CaseSetting): CaseReport {
-  const { out, complete, oldBugs } = setting;
-  const marked = markedByList(given.result, setting.listed);
-  const judged = { ...given, result: marked, properties: judgedProperties(given, marked) };
-  const ordered = { ...withUnchecked(judged), result: { ...marked, findings: byHarm(marked.findings) } };
-  const record = { ...ordered, result: { ...marked, findings: merged(ordered.result.findings) } };
-  const { result, baseline } = record;
+export function caseReport(
+  kind: Pick<CaseKind, 'stepNoun' | 'extent'>,
+  given: CaseRecord,
+  setting: CaseSetting,
+): CaseReport {
+  const { out, complete, listed, oldBugs } = setting;
+  const { target, seed, baseline } = given;
+  const marked = markedByList(given.result, listed);
+  const ordered = { ...given, result: { ...marked, findings: byHarm(marked.findings) } };
+  const record = { ...given, result: { ...marked, findings: merged(ordered.result.findings) } };
+  const result = caseResult(record, record.result, {
+    ...{ target, seed, isRunning: !complete },
+    ...(baseline !== undefined && { baseline: { target: baseline, ...(oldBugs && { oldBugs }) } }),
+    list: listed && appliedTo(marked, listed, isWhole(record, setting)),
+  });
   const { stepNoun = 'step' } = kind;
-  const interrupted = result.interrupted ?? (complete ? undefined : notEnded);
-  const deviations = deviationsIn(ordered, setting);
-  const verdict = caseVerdict(record.properties, { ...result, interrupted }, outdatedRecords(deviations));
-  const left = record.notChecked.map(
-    ({ id, title, reason }): CaseProperty => ({
-      id,
-      title,
-      exercised: 0,
-      verdict: 'unknown',
-      tolerated: true,
-      reason,
-      reasonId: 'not-applicable',
-    }),
-  );
-  const properties = [...verdict.properties, ...left];
-  const extent = kind.extent?.(result, record) ?? extentText(record, stepNoun);
-  const subjects = subjectVerdicts(record, properties);
-  const [outdated] = deviations?.outdated ?? [];
-  const cause = outdated ? `known deviations out of date: ${outdated}` : causeOfUnknown(verdict.properties, result);
+  const extent = kind.extent?.(record.result, record) ?? extentText(record, stepNoun);
+  const cause = causeOfUnknown(result, record.result);
+  const wording = caseWording(record, result, cause);
   const lost = sumOf(incidentsIn(record).map(writesLostIn));
-  const totals = result.totals && { ...result.totals, lost };
+  const totals = marked.totals && { ...marked.totals, lost };
   return {
-    ...verdict,
-    properties,
-    record,
-    out,
-    complete,
-    oldBugs,
-    headline: caseHeadline(record, { verdict: verdict.verdict, properties, subjects, cause }),
-    verdictLine: verdict.verdict === 'unknown' ? `unknown: ${cause}` : verdictLine(verdict, record, subjects),
+    ...{ record, result, out, complete, wording },
+    verdict: gateVerdict(result),
+    claims: factsOf(marked),
+    unproven: unseenIn(marked, result.properties),
+    headline: headlineOf(result, wording),
+    verdictLine: gateVerdict(result) === 'unknown' ? `unknown: ${cause}` : verdictLine(result),
     causeOfUnknown: cause,
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
     totals,
@@ -151,39 +140,22 @@ export function caseReport(kind: Wording, given: CaseRecord, setting: CaseSettin
           dateLine(totals, record),
           ...writeLines(totals),
           faultLine(totals),
-          ...gridFacts(result.summaries),
+          ...pairLines(record, totals),
+          ...gridFacts(marked.summaries),
           ...(record.notes ?? []),
         ]
       : [],
-    notTried: notTriedIn(record, result),
-    subjects,
-    findings: reportedFindings(record, out, stepNoun),
+    notTried: notTriedIn(record, marked),
+    findings: reportedFindings(record, result, out, stepNoun),
     // Each of the violations of a finding may have its own repair.
     changes: changesIn(ordered),
-    deviations,
   };
 }
 
-function deviationsIn(record: CaseRecord, { listed, complete, isPart }: CaseSetting): JudgedDeviations | undefined {
-  const { properties, notSelected = [], result } = record;
+/** Only such a run can tell that a listed failure never happens. */
+function isWhole({ properties, notSelected = [] }: CaseRecord, { complete, isPart }: CaseSetting): boolean {
   // Under `--scenario`, a property is listed both ways, and the scenario that shows its bug may have been left out.
-  const isSelection = notSelected.some(({ id }) => properties.some((each) => each.id === id));
-  const isWhole = complete && !isPart && !isSelection;
-  return listed && judgedCaseList(listed, result, caseVerdict(properties, result).properties, isWhole);
-}
-
-/** Lists the promises that only the run has shown to be beyond its checks with those that the plan has left out. */
-function withUnchecked(record: CaseRecord): CaseRecord {
-  const reasons = uncheckedIn(caseVerdict(record.properties, record.result));
-  const unchecked = record.properties.flatMap((property) => {
-    const reason = reasons.get(property.id);
-    return reason === undefined ? [] : { ...property, reason, isPromised: true as const };
-  });
-  return {
-    ...record,
-    properties: record.properties.filter(({ id }) => !reasons.has(id)),
-    notChecked: [...record.notChecked, ...unchecked],
-  };
+  return complete && !isPart && !notSelected.some(({ id }) => properties.some((each) => each.id === id));
 }
 
 /** The target's own proposals, and then the usual repair of each violation. Undefined if there is nothing to say. */
@@ -222,9 +194,13 @@ function extentText({ result: { goals, runs, steps, summaries, totals }, seed }:
 }
 
 /** One cause often leaves several properties open, and the first of them may name only its consequence. */
-function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord['result']): string {
-  const { interrupted, findings, goals } = result;
-  if (interrupted !== undefined) return interrupted.message;
+function causeOfUnknown({ properties, deviations }: RunResult, result: CaseRecord['result']): string {
+  const { findings, goals } = result;
+  const [outdated] = deviations?.outdated ?? [];
+  if (outdated !== undefined) return `known deviations out of date: ${outdated}`;
+  const interrupted =
+    result.interrupted?.message ?? properties.find(({ reasonId }) => reasonId === 'interrupted')?.reason;
+  if (interrupted !== undefined) return interrupted;
   const open = properties.filter(isOpen);
   const missed = goals.filter((goal) => isAwaited(goal) && open.some(({ id }) => goal.decides.includes(id)));
   const untried = findings.find(({ status }) => status === 'untried')?.failure;
@@ -246,53 +222,24 @@ function causeOfUnknown(properties: readonly CaseProperty[], result: CaseRecord[
   return open[0] ? `"${open[0].title}" (${open[0].id}): ${open[0].reason}` : (unchecked ?? 'too little was checked');
 }
 
-function verdictLine(
-  { verdict, properties }: CaseVerdict,
-  record: CaseRecord,
-  subjects: readonly SubjectResult[],
-): string {
-  const { result, baseline, notChecked } = record;
-  const count = (status: FindingStatus): number => result.findings.filter((each) => each.status === status).length;
-  if (verdict === 'violates')
-    return `${baseline === undefined ? verdict : 'worse than the baseline'}: ${counted(count('violation'), 'finding')}`;
+function verdictLine(result: RunResult): string {
+  const { properties, counterexamples, baseline } = result;
+  const tolerated = counterexamples.filter((each) => each.tolerated).length;
+  const unknown = properties.filter(({ verdict }) => verdict === 'unknown');
+  if (result.verdict === 'violates')
+    return `${verdictText(result)}: ${counted(counterexamples.length - tolerated, 'finding')}`;
   if (baseline !== undefined) {
-    const hidden = properties.filter((each) => each.verdict === 'unknown').map(({ id }) => id);
+    const hidden = unknown.filter(({ reasonId }) => reasonId !== 'not-applicable').map(({ id }) => id);
     const hiding = hidden.length === 0 ? '' : `, which may hide new ones of ${hidden.join(', ')}`;
-    return `no worse than the baseline: ${counted(count('old') + count('known'), 'old bug')}${hiding}`;
+    return `${verdictText(result)}: ${counted(tolerated, 'old bug')}${hiding}`;
   }
-  const known = count('known') === 0 ? '' : ` apart from ${counted(count('known'), 'known bug')}`;
-  const left = notChecked.length === 0 ? '' : `; ${counted(notChecked.length, 'promise')} not checked`;
-  const part = isPartial(record, subjects) ? ' in the part that was selected' : '';
-  return `conforms${part}${known}${left}`;
+  const known = tolerated === 0 ? '' : ` apart from ${counted(tolerated, 'known bug')}`;
+  const left = unknown.length === 0 ? '' : `; ${counted(unknown.length, 'promise')} not checked`;
+  return `conforms${isPartial(result) ? ' in the part that was selected' : ''}${known}${left}`;
 }
 
-/** Whether a property keeps the target from conforming although it has not failed. */
-export function isOpen({ verdict, tolerated }: CaseProperty): boolean {
-  return (verdict === 'unknown' || verdict === 'vacuous') && !tolerated;
-}
-
-function subjectVerdicts(record: CaseRecord, properties: readonly CaseProperty[]): SubjectResult[] {
-  const listed = [...record.properties, ...record.notChecked];
-  const waived = record.notChecked.filter(({ isPromised }) => !isPromised).map(({ id }) => id);
-  return subjectNames.flatMap((subject) => {
-    const own = properties.filter(({ id }) =>
-      listed.some((each) => each.id === id && each.subjects?.includes(subject)),
-    );
-    const checked = own.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
-    const failed = checked.filter((each) => each.verdict === 'fail' && !each.tolerated).map(({ id }) => id);
-    const unchecked = own.filter((each) => !checked.includes(each) && !waived.includes(each.id)).map(({ id }) => id);
-    const left = (record.notSelected ?? []).filter(({ subjects }) => subjects?.includes(subject));
-    const all = new Set([...own, ...left].map(({ id }) => id));
-    const counts = { properties: all.size, checked: checked.length, failed, unchecked };
-    const verdict = subjectVerdict(unchecked.length > 0 ? own : checked, counts);
-    return counts.properties === 0
-      ? []
-      : { subject, verdict: left.length > 0 && verdict !== 'fail' ? 'not checked' : verdict, ...counts };
-  });
-}
-
-function reportedFindings(record: CaseRecord, out: string, noun: string): ReportedFinding[] {
-  const { result, properties, target } = record;
+function reportedFindings(record: CaseRecord, { properties }: RunResult, out: string, noun: string): ReportedFinding[] {
+  const { result, target } = record;
   const findings = findingStatuses.flatMap((status) => result.findings.filter((each) => each.status === status));
   const folders = foldersOf(findings.map(({ failure }) => failure));
   return findings.map((finding, nth) => {
@@ -309,8 +256,11 @@ function reportedFindings(record: CaseRecord, out: string, noun: string): Report
       command: kitCommand(
         target.startsWith('recording:')
           ? ['certify', '--target', `recording:${out}`, '--out', out]
-          : ['replay', path, '--target', target],
+          : ['replay', path, '--target', target, ...(record.isSimulated ? ['--simulate'] : [])],
       ),
+      debugging: record.isSimulated
+        ? kitCommand(['replay', path, '--target', target, '--simulate'], '--inspect-wait')
+        : undefined,
       promotion: target.startsWith('recording:') ? undefined : kitCommand(['promote', path]),
     };
   });
@@ -331,7 +281,8 @@ function repetitionText({ status, replay, repetition, scenario }: CaseFinding<De
 
 function originText(finding: CaseFinding<DescribedCase>, noun: string): string {
   const { times, foundSize, shrinkExecutions, source } = finding;
-  const shrunk = shrinkExecutions === 0 ? '' : ` Shrunk from ${counted(foundSize, noun)}.`;
+  const isAsFound = shrinkExecutions === 0 || (noun === 'step' && foundSize === finding.scenario.steps.length);
+  const shrunk = isAsFound ? '' : ` Shrunk from ${counted(foundSize, noun)}.`;
   const found = source === undefined ? '' : `Found by "${source}". `;
   return `${found}Seen ${times === 1 ? 'once' : `${times} times`}.${shrunk}${repetitionText(finding)}`;
 }

@@ -1,25 +1,14 @@
-/** What a terminal shows of a search: the first screen, or with `--verbose` all of it. */
+/** Tells the findings of a search in a terminal: as a first screen, or with `--verbose` in full. */
 
 import { join } from 'node:path';
 import { type Block, type Blocks, paragraphs, section, tableBlock } from '../document/blocks.ts';
-import type { Printing } from '../document/document.ts';
-import { changedStatuses, oldBugSections } from '../oldBugs/sections.ts';
+import type { Printing, ScreenParts } from '../document/document.ts';
 import { LONGEST_TEXT, plain } from '../text.ts';
+import { diagramLines } from './diagram.ts';
 import { briefOf, changesComeFirst, gapLines } from './firstScreen.ts';
-import { testedIn } from './headline.ts';
 import { incidentTables } from './incidents.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
-import {
-  changeSection,
-  claimLines,
-  errorLines,
-  findingText,
-  keptSection,
-  limitLists,
-  noteText,
-  propertyTable,
-  subjectLines,
-} from './text.ts';
+import { changeSection, claimLines, errorLines, findingText, limitLists, noteText, stepLines } from './text.ts';
 
 /** The page and the JSON have all errors. */
 const MOST_ERRORS = 5;
@@ -28,33 +17,42 @@ const MOST_ERRORS = 5;
 const MOST_FACTS = 8;
 
 /** A target without histories has no table, and so no first screen. */
-export function caseScreen(report: CaseReport, { quiet, verbose, page }: Printing): Blocks {
-  const verdict: Block = { is: 'verdict', text: report.verdictLine };
-  if (quiet) return verdict;
+export function screenParts(report: CaseReport, { quiet, verbose, page, shardLine }: Printing): ScreenParts {
   const isBrief = !verbose && report.totals !== undefined;
-  // The last line gives the cause of an unknown verdict.
-  const headline = report.verdict === 'unknown' ? `No verdict on ${testedIn(report.record)}.` : report.headline;
   const facts = [report.extent, ...report.facts].map((line) => plain(line, LONGEST_TEXT));
-  const closing: Blocks = [
-    isBrief ? paragraphs(gapLines(report)) : { is: 'lines', lines: facts },
-    page !== undefined && { is: 'lines', lines: [`report: ${join(report.out, page)}`] },
-    verdict,
-  ];
-  return [
-    { is: 'text', text: headline, style: 'strong' },
-    isBrief ? firstScreen(report) : wholeReport(report, verbose === true),
-    oldBugSections(report.oldBugs, verbose ? undefined : changedStatuses),
-    { is: 'group', blocks: closing },
-  ];
+  // A run that was refused before its first step has tried nothing, and a list of that would bury the reason.
+  const { interrupted, steps } = report.record.result;
+  const isRefused = !verbose && interrupted !== undefined && steps === 0;
+  return {
+    findings: isBrief ? firstScreen(report) : wholeFindings(report, verbose === true),
+    details: [
+      unbrokenList('What the histories show', claimLines(report), verbose ? undefined : MOST_FACTS),
+      !isRefused && limitLists(report).map((list) => unbrokenList(...list)),
+      unbrokenList('Errors of calls', errorLines(report), MOST_ERRORS),
+    ],
+    closing: [
+      !quiet && [
+        isBrief ? paragraphs(gapLines(report)) : { is: 'lines', lines: facts },
+        page !== undefined && { is: 'lines', lines: [`report: ${join(report.out, page)}`] },
+      ],
+      { is: 'verdict', text: shardLine ?? report.verdictLine },
+    ],
+  };
 }
 
 function briefFinding(report: CaseReport, finding: ReportedFinding): Block {
   const { title, seen } = briefOf(report, finding);
+  const { scenario } = finding;
+  const isFirst = finding === report.findings[0];
   const isTolerated = finding.status === 'known' || finding.status === 'old';
   const told: Blocks = [
     title === undefined ? { is: 'text', text: seen } : { is: 'list', items: [seen] },
+    scenario.diagram && { is: 'list', items: stepLines(scenario) },
+    // One diagram fills most of a screen.
+    isFirst && { is: 'code', language: 'text', lines: diagramLines(scenario.diagram) },
     // A command stays on one line, so that it can be pasted.
-    { is: 'list', items: [finding.scenario.proofCommand ?? finding.command], isUnbroken: true },
+    { is: 'list', items: [scenario.proofCommand ?? finding.command], isUnbroken: true },
+    isFirst && finding.debugging !== undefined && { is: 'list', items: [finding.debugging], isUnbroken: true },
   ];
   return {
     is: 'group',
@@ -70,7 +68,7 @@ function firstScreen(report: CaseReport): Blocks {
   return changesComeFirst(report) ? [changeSection(report), harms] : [harms, changeSection(report)];
 }
 
-function wholeReport(report: CaseReport, isVerbose: boolean): Blocks {
+function wholeFindings(report: CaseReport, isVerbose: boolean): Blocks {
   const textOf = (finding: ReportedFinding): string => {
     if (isVerbose || ['violation', 'unconfirmed', 'untried'].includes(finding.status)) return findingText(finding);
     return finding.status === 'note' ? noteText(finding) : plain(finding.heading);
@@ -79,12 +77,6 @@ function wholeReport(report: CaseReport, isVerbose: boolean): Blocks {
     incidentTables(report.record, 'whole').map((table) => tableBlock('Incidents', ...table)),
     report.findings.map((finding): Block => ({ is: 'lines', lines: textOf(finding).split('\n') })),
     changeSection(report),
-    keptSection(report),
-    unbrokenList('What the histories show', claimLines(report), isVerbose ? undefined : MOST_FACTS),
-    limitLists(report).map((list) => unbrokenList(...list)),
-    unbrokenList('Subjects', subjectLines(report)),
-    unbrokenList('Errors of calls', errorLines(report), MOST_ERRORS),
-    isVerbose && tableBlock('Properties', ...propertyTable(report)),
   ];
 }
 

@@ -61,6 +61,7 @@ const plot = open<RunPlot>({
 /** See {@link Evidence}. */
 export const evidenceSchema = open<Evidence>({
   situation: words,
+  situationId: optional(words),
   ...citation,
   events: optional(listOf(record({ line: count, atMs: number, text: words }))),
 });
@@ -106,6 +107,7 @@ export const totalsSchema = open<Totals>({
   forms: optional(count),
   untriedForms: optional(count),
   hits: optional(listOf(open<Hit>({ fault: words, target: words, isIdle: flag, times: count }))),
+  pairs: optional(listOf(words)),
   incidents: optional(listOf(incident)),
 });
 

@@ -1,32 +1,22 @@
 /** The tables and lists that the screen and the article of a search share. */
 
 import { dirname, join } from 'node:path';
-import type { SubjectResult } from '../../engine/index.ts';
-import type { CaseProperty, EventInWords } from '../../engine/search/index.ts';
-import { grouped } from '../../model/util/lists.ts';
+import type { EventInWords } from '../../engine/search/index.ts';
 import { type Block, type Blocks, onPage, section, tableBlock } from '../document/blocks.ts';
 import { folded, html } from '../html/markup.ts';
-import { subjectExtent } from '../subjects.ts';
 import { LONGEST_TEXT, plain } from '../text.ts';
 import { changeText, PATCH_LEAD, patchLines, scriptsIn } from './changes.ts';
-import { amount, citationText, durationText, figure, unprovenText } from './figures.ts';
+import { diagramLines, diagramTable } from './diagram.ts';
+import { afterViolationText, citationText, durationText, figure, unprovenText } from './figures.ts';
 import { changesFileUse } from './firstScreen.ts';
 import type { Table } from './incidents.ts';
 import type { CaseDescription, ListedProperty } from './kind.ts';
 import { inOwnWords } from './ownWords.ts';
 import type { CaseRecord } from './record.ts';
-import { type CaseReport, isOpen, type ReportedFinding } from './report.ts';
+import type { CaseReport, ReportedFinding } from './report.ts';
 
 /** The file beside a fixture that names all lost writes. */
 export const LOST_FILE = 'lost.txt';
-
-/** A row for each property. */
-export function propertyTable({ properties }: CaseReport): Table {
-  const shown = ({ verdict, tolerated }: CaseProperty): string =>
-    tolerated ? (verdict === 'fail' ? 'known bug' : 'not checked') : verdict;
-  const rows = properties.map((each) => [each.id, shown(each), figure(each.exercised), each.title]);
-  return [['property', 'verdict', 'checks', 'promise'], rows];
-}
 
 /** A row for each step. */
 export function stepTable({ steps, columns }: CaseDescription): Table {
@@ -61,9 +51,11 @@ export function timelineTable({ timeline = [] }: CaseDescription): Table {
   return [['time', 'where', 'event'], timeline.map(({ atMs, lane, text }) => [secondsText(atMs), lane, text])];
 }
 
-/** The steps and the timeline, as far as a case has them. */
+/** The steps, the timeline and the diagram, as far as a case has them. */
 export function caseTables(scenario: CaseDescription): readonly Table[] {
-  return [stepTable(scenario), timelineTable(scenario)].filter(([, rows]) => rows.length > 0);
+  return [stepTable(scenario), timelineTable(scenario), diagramTable(scenario.diagram)].filter(
+    ([, rows]) => rows.length > 0,
+  );
 }
 
 /** A moment of a timeline. */
@@ -76,65 +68,18 @@ function leftOut({ notSelected = [], properties }: CaseRecord): readonly ListedP
   return notSelected.filter(({ id }) => !properties.some((each) => each.id === id));
 }
 
-/** Every property of such a target is a main promise, and one may have cases but no verdict. */
-function subjectLine(result: SubjectResult, record: CaseRecord): string {
-  const { subject, verdict, unchecked } = result;
-  const isOwn = ({ subjects = [] }: ListedProperty): boolean => subjects.includes(subject);
-  const left = leftOut(record)
-    .filter(isOwn)
-    .map(({ id }) => id);
-  if (verdict === 'not checked' && left.length > 0) return `${subject}: not checked (not selected: ${left.join(', ')})`;
-  if (verdict === 'not checked' && record.notSelected?.some(isOwn))
-    return `${subject}: not checked (only some scenarios were selected)`;
-  const firstSubjects = result.failed.map((id) => record.properties.find((each) => each.id === id)?.subjects?.[0]);
-  if (verdict === 'fail' && !firstSubjects.includes(subject))
-    return `${subject}: not certified, since ${result.failed.join(', ')} failed, which it shares with ${firstSubjects[0]}`;
-  const isUndecided = verdict === 'unknown' && unchecked.length > 0;
-  const extent = isUndecided ? `no verdict on ${unchecked.join(', ')}` : subjectExtent(result);
-  return [`${subject}: ${verdict}`, extent].filter(Boolean).join(', ');
-}
-
-type List = readonly [title: string, lines: readonly string[]];
-
-const filled = (lists: Record<string, readonly string[]>): readonly List[] =>
-  Object.entries(lists).filter(([, lines]) => lines.length > 0);
-
-export function keptSection({ properties }: CaseReport): Block {
-  const promises = properties
-    .filter(({ verdict }) => verdict === 'pass')
-    .map(({ id, title, exercised }) => ({ id, title, detail: `checked ${amount(exercised, 'time')}` }));
-  return section('Promises kept', promises.length > 0 && { is: 'promises', state: 'kept', groups: [{ promises }] });
-}
-
-/** What the verdict does not cover. */
-export function limitLists({ record, verdict, properties, unproven, notTried }: CaseReport): readonly List[] {
-  const byReason = (all: readonly Pick<CaseProperty, 'id' | 'title' | 'reason'>[]): string[] =>
-    [...grouped(all, ({ reason }) => reason)].map(
-      ([why, same]) => `${same.map(({ id, title }) => `"${title}" (${id})`).join(', ')}: ${why}`,
-    );
-  const open = properties.filter(isOpen);
-  const isExplained = verdict === 'violates' && record.result.interrupted === undefined;
-  const hidden = `${amount(open.length, 'promise')} got no verdict in this run: ${open.map(({ id }) => id).join(', ')}`;
-  const notSelected = leftOut(record);
-  const lists = filled({
-    'No verdict': isExplained ? [] : byReason(open),
-    'Not checked': [
-      ...(isExplained && open.length > 0 ? [hidden] : []),
-      ...byReason(record.notChecked),
-      ...(notSelected.length > 0 ? [`not selected: ${notSelected.map(({ id }) => id).join(', ')}`] : []),
-    ],
+/** What the verdict does not cover, beside the promises that were not checked. */
+export function limitLists({
+  record,
+  unproven,
+  notTried,
+}: CaseReport): readonly (readonly [title: string, lines: readonly string[]])[] {
+  const lists = {
+    'Not selected': leftOut(record).map(({ id, title }) => `${title} (${id})`),
     'Not seen': unproven.map(unprovenText),
-    'Not tried':
-      record.result.bailed && notTried.length > 0
-        ? ['all that comes after the first violation (see --bail)']
-        : notTried,
-  });
-  return lists.map(([title, lines]) => [title, lines.map((line) => inOwnWords(record, line))]);
-}
-
-/** A line for each subject. */
-export function subjectLines({ subjects, record }: CaseReport): readonly string[] {
-  return subjects.map((each) => subjectLine(each, record));
+    'Not tried': record.result.bailed && notTried.length > 0 ? [afterViolationText(record.result)] : notTried,
+  };
+  return Object.entries(lists).map(([title, lines]) => [title, lines.map((line) => inOwnWords(record, line))]);
 }
 
 /** What happened in each fixed scenario, with the lines of its history. */
@@ -163,17 +108,22 @@ function labelled(label: string, lines: readonly string[]): readonly string[] {
   return lines.map((line, nth) => `${(nth === 0 ? label : '').padEnd(10)}${plain(line, LONGEST_TEXT)}`);
 }
 
+export function stepLines({ steps }: CaseDescription): readonly string[] {
+  return steps.map(([action, answer], nth) => `${nth + 1}. ${action}${answer ? ` -> ${answer}` : ''}`);
+}
+
 /** A finding as plain text. */
 export function findingText(finding: ReportedFinding): string {
-  const { heading, expected, failure, about, scenario, command } = finding;
-  const steps = scenario.steps.map(([action, answer], nth) => `${nth + 1}. ${action}${answer ? ` -> ${answer}` : ''}`);
+  const { heading, expected, failure, about, scenario, command, debugging } = finding;
   const lines = [
     ...labelled('expected', [expected]),
     ...labelled('seen', failure.message.split('\n')),
-    ...labelled('steps', [...steps, ...setupLines(scenario)]),
+    ...labelled('steps', [...stepLines(scenario), ...setupLines(scenario)]),
     ...labelled('evidence', proofLines(finding)),
+    ...diagramLines(scenario.diagram).map((line, nth) => `${(nth === 0 ? 'events' : '').padEnd(10)}${line}`),
     ...labelled('origin', [about]),
     ...labelled('replay', [command]),
+    ...labelled('debug', debugging === undefined ? [] : [debugging]),
   ];
   return [plain(heading), ...lines.map((line) => `  ${line}`)].join('\n');
 }

@@ -1,10 +1,14 @@
 /** The parts of which every report is made. Their texts may quote the target, since each renderer does its own escaping. */
 
-import type picocolors from 'picocolors';
+import type { InspectColor } from 'node:util';
 import type { Column } from '../formats/alignedTable.ts';
 import type { Content } from '../html/markup.ts';
 
-export type Colors = ReturnType<typeof picocolors.createColors>;
+/** Gives a text its colours, as `styleText` does. */
+export type Paint = (style: InspectColor | InspectColor[], text: string) => string;
+
+/** For a pipe, or a terminal without colours. */
+export const unpainted: Paint = (_, text) => text;
 
 /** Blocks in their order. `false` and `undefined` stand for nothing. */
 export type Blocks = Block | false | undefined | readonly Blocks[];
@@ -13,7 +17,7 @@ export type Blocks = Block | false | undefined | readonly Blocks[];
 interface OwnForms {
   readonly page?: () => Content;
   readonly markdown?: () => readonly string[];
-  readonly terminal?: (colors: Colors) => string;
+  readonly terminal?: (paint: Paint) => string;
 }
 
 export type Block =

@@ -1,13 +1,13 @@
 /** Renders a document for a terminal. */
 
-import picocolors from 'picocolors';
-import { fold, targetVerdicts } from '../../engine/search/index.ts';
+import { gateVerdict } from '../../engine/index.ts';
 import { alignedTable, fittedTable } from '../formats/alignedTable.ts';
 import { LONGEST_TEXT, plain, showable } from '../text.ts';
 import { type VerdictView, verdictTones } from '../view.ts';
 import { inert, wrapped } from '../wrapping.ts';
-import { type Block, type Blocks, type Colors, headsOf, shownOf } from './blocks.ts';
+import { type Block, type Blocks, headsOf, type Paint, shownOf, unpainted } from './blocks.ts';
 import type { Printing, ReportDocument } from './document.ts';
+import { screenOf } from './screen.ts';
 
 /** The width where no terminal tells one, as in the log of a pipeline. */
 export const USUAL_COLUMNS = 120;
@@ -15,12 +15,12 @@ export const USUAL_COLUMNS = 120;
 /** What a terminal offers. */
 export interface Display {
   readonly columns?: number | undefined;
-  readonly colors?: Colors;
+  readonly paint?: Paint;
 }
 
 interface Pen {
   readonly columns: number;
-  readonly colors: Colors;
+  readonly paint: Paint;
   readonly tone: VerdictView['tone'];
 }
 
@@ -28,9 +28,9 @@ const toneColors = { good: 'green', bad: 'red', warn: 'yellow' } as const;
 
 /** The screen of a document. */
 export function screenText(document: ReportDocument, printing: Printing, display: Display = {}): string {
-  const tone = verdictTones[targetVerdicts[fold(document.records).verdict]];
+  const tone = verdictTones[gateVerdict(document.result)];
   const columns = document.columns ?? display.columns;
-  return terminalText(document.screen(printing), tone, { ...display, columns });
+  return terminalText(screenOf(document, printing), tone, { ...display, columns });
 }
 
 /** @param tone the colour of the verdict. */
@@ -38,7 +38,7 @@ export function terminalText(blocks: Blocks, tone: VerdictView['tone'], display:
   const pen = {
     tone,
     columns: display.columns || USUAL_COLUMNS,
-    colors: display.colors ?? picocolors.createColors(false),
+    paint: display.paint ?? unpainted,
   };
   return inert(textsOf(blocks, pen).join('\n\n'));
 }
@@ -67,16 +67,16 @@ function lineText(line: string, indent: number | undefined, { columns }: Pen): s
 }
 
 function textOf(block: Block, pen: Pen): string {
-  const { colors } = pen;
+  const { paint } = pen;
   switch (block.is) {
     case 'section':
-      return `${colors.bold(paragraph(block.title, pen))}\n${textsOf(block.blocks, pen).join('\n\n')}`;
+      return `${paint('bold', paragraph(block.title, pen))}\n${textsOf(block.blocks, pen).join('\n\n')}`;
     case 'fold':
       return textsOf(block.blocks, pen).join('\n\n');
     case 'group':
       return textsOf(block.blocks, pen).join('\n');
     case 'text':
-      return block.style === 'strong' ? colors.bold(paragraph(block.text, pen)) : paragraph(block.text, pen);
+      return block.style === 'strong' ? paint('bold', paragraph(block.text, pen)) : paragraph(block.text, pen);
     case 'lines':
       return block.lines.map((line) => lineText(line, block.indent, pen)).join('\n');
     case 'list':
@@ -98,8 +98,8 @@ function textOf(block: Block, pen: Pen): string {
     case 'link':
       return paragraph(`${block.lead} ${block.path}.`, pen);
     case 'verdict':
-      return colors[toneColors[pen.tone]](colors.bold(lineText(plain(block.text, LONGEST_TEXT), block.indent, pen)));
+      return paint([toneColors[pen.tone], 'bold'], lineText(plain(block.text, LONGEST_TEXT), block.indent, pen));
     case 'figure':
-      return block.terminal?.(colors) ?? textsOf(block.blocks, pen).join('\n\n');
+      return block.terminal?.(paint) ?? textsOf(block.blocks, pen).join('\n\n');
   }
 }

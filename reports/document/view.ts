@@ -1,5 +1,6 @@
 /** Hands a document to the reporters, which also take comparisons. The fold decides what is green in each of them. */
 
+import { type PropertyResult, runRecords, subjectResults } from '../../engine/index.ts';
 import {
   type Folded,
   fold,
@@ -9,49 +10,89 @@ import {
   targetVerdicts,
   WHOLE_RUN,
 } from '../../engine/search/index.ts';
+import { declarationsOf } from '../../model/design.ts';
+import { grouped } from '../../model/util/lists.ts';
+import { subjectNames } from '../../properties/questions/index.ts';
+import { noteLines } from '../basis.ts';
+import { printedReport } from '../report.ts';
+import { stackLines } from '../stacks.ts';
+import { subjectExtent, subjectLines } from '../subjects.ts';
 import { plain } from '../text.ts';
 import { type CheckOutcome, type ReportView, type SuiteView, type VerdictView, verdictTones } from '../view.ts';
-import type { ListedCheck, ReportDocument } from './document.ts';
+import { articleOf, summaryOf } from './article.ts';
+import type { ReportDocument, ToldFinding } from './document.ts';
 import { articleMarkdown } from './markdown.ts';
 import { articlePage } from './page.ts';
 
 export function reportView(document: ReportDocument): ReportView {
-  const { article, summary = article } = document;
-  const folded = fold(document.records);
-  const problem = [document.verdict.line, ...(document.warnings ?? [])].map((line) => plain(line)).join('\n');
-  const suites = document.suites().map((suite) => ({
-    ...suite,
-    checks: suite.checks.map((check) => ({
-      name: plain(`${check.id}: ${check.title}`),
-      ...outcomeOf(check, folded.promises.get(check.id) ?? promised(check.id)),
-    })),
-  }));
+  const { result, out, sources, traces } = document;
+  const findings = document.findings();
+  const folded = fold(runRecords(result));
+  const problem = [document.verdictLine, ...document.warnings].map((line) => plain(line)).join('\n');
+  const suites = suitesOf(document, findings, folded);
   return {
-    ...document,
-    verdict: verdictView(document, folded, problem),
+    ...{ name: 'report', rules: document.rules(), findings, sources, traces },
+    verdict: verdictView(document, findings, folded, problem),
     suites: [...suites, ...runSuite(suites, folded, problem)],
-    page: () => articlePage(article()),
+    document: () => printedReport(document.json(), out),
+    page: () => articlePage(articleOf(document)),
     // The page of a job has a heading of its own above the summary.
-    summary: () => articleMarkdown(summary(), 2),
+    summary: () => articleMarkdown(summaryOf(document), 2),
   };
 }
 
-function verdictView({ verdict, records, findings }: ReportDocument, folded: Folded, problem: string): VerdictView {
+/** The scope names the subjects, unless the run was about all. */
+function verdictView(
+  { result, scope, verdictLine }: ReportDocument,
+  findings: readonly ToldFinding[],
+  folded: Folded,
+  problem: string,
+): VerdictView {
   const ofTarget = targetVerdicts[folded.verdict];
   const isExplained = ofTarget === 'conforms' || findings.some(({ level }) => level === 'error');
+  const subjects = subjectResults(result);
+  const checked = subjects.filter((each) => each.verdict !== 'not checked').map(({ subject }) => subject);
   return {
-    ...verdict,
+    line: plain(verdictLine),
+    scope: [...scope, ...(checked.length < subjectNames.length ? checked : [])].join(', '),
+    properties: { summary: subjectLines(result), subjects, ...(result.design && { design: result.design }) },
     tone: verdictTones[ofTarget],
-    isConclusive: ofTarget !== 'unknown' && records.every(({ reasonId }) => reasonId !== 'interrupted'),
+    isConclusive: ofTarget !== 'unknown' && folded.promises.get(WHOLE_RUN)?.reasonId !== 'interrupted',
     problem: isExplained ? undefined : { level: 'error', text: problem },
   };
 }
 
-function outcomeOf({ details, seen, isUnconfirmed }: ListedCheck, record: PromiseRecord): CheckOutcome {
-  const { verdict, reason = '' } = standingOf(record);
-  const message = plain(seen ?? reason);
+function suitesOf(
+  { result, suite }: ReportDocument,
+  findings: readonly ToldFinding[],
+  { promises }: Folded,
+): SuiteView[] {
+  const subjects = subjectResults(result).map(
+    (each) => [`subject.${each.subject}`, `${each.verdict} ${subjectExtent(each)}`.trim()] as const,
+  );
+  const design = result.design && { design: declarationsOf(result.design).join(', ') };
+  const run = { target: plain(result.target), profile: result.profile, ...design, seed: String(result.seed) };
+  return [...grouped(result.properties, (each) => suite ?? each.suite)].map(([name, members]) => ({
+    name,
+    properties: { ...run, ...(result.checkedBy && { checkedBy: result.checkedBy }), ...Object.fromEntries(subjects) },
+    checks: members.map((each) => ({
+      name: plain(`${each.id}: ${each.title}`),
+      ...outcomeOf(each, promises.get(each.id) ?? promised(each.id), findings),
+    })),
+  }));
+}
+
+function outcomeOf(property: PropertyResult, record: PromiseRecord, findings: readonly ToldFinding[]): CheckOutcome {
+  const { id, reason = '', notes = [], unconfirmed } = property;
+  const all = findings.filter(({ breaks }) => breaks.includes(id));
+  // Tolerated findings are told only where they are all that has failed.
+  const own = all.some(({ level }) => level === 'error') ? all.filter(({ level }) => level === 'error') : all;
+  const noted = [...noteLines({ properties: [property] }), ...notes.flatMap((note) => stackLines(note.stacks))];
+  const details = own.length > 0 ? own.map(({ text }) => text).join('\n\n') : noted.join('\n');
+  const { verdict } = standingOf(record);
+  const message = plain((verdict === 'fail' ? own[0]?.seen : undefined) ?? reason);
   if (verdict === 'pass')
-    return isUnconfirmed
+    return unconfirmed
       ? { status: 'skipped', output: `unconfirmed: ${message}` }
       : { status: 'passed', output: details };
   if (record.isWaived) return { status: 'skipped', output: details || `not checked: ${message}` };

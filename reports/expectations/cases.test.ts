@@ -3,7 +3,7 @@ import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { isWhole, sampled } from '../../adapters/testing/effort.ts';
-import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { variantsUnder, variedAdapter } from '../../adapters/variants/catalog.ts';
 import { corpus } from '../../fixtures/corpus.ts';
 import { expectProfile, replayableIn } from '../../fixtures/read.ts';
 import { replay } from '../../fixtures/replay.ts';
@@ -181,7 +181,7 @@ test('added backends show a balancer that stops or misjudges the load, and accus
   expect(
     faults.filter((name) => cases.every((each) => passes(memoryAdapter(profile, mutantNamed(name)), each))),
   ).toEqual([]);
-  const accused = sampled(soundVariants, 8).filter((variant) =>
+  const accused = sampled(variantsUnder(profile), 8).filter((variant) =>
     cases.some((each) => !passes(variedAdapter(profile, [variant]), each)),
   );
   expect(accused.map(({ name }) => name)).toEqual([]);
@@ -204,7 +204,9 @@ describe('drawn scenarios', { tags: 'long' }, () => {
 
   test('pass on sound systems', () => {
     const systemFor = (each: Case, nth: number): SyncAdapter => {
-      const variants = soundVariants.filter(({ clauses }) => clauses.some((id) => id[0] === each.clauses[0]?.[0]));
+      const variants = variantsUnder(profile).filter(({ clauses }) =>
+        clauses.some((id) => id[0] === each.clauses[0]?.[0]),
+      );
       return variedAdapter(profile, variants.slice(nth % variants.length).slice(0, 1));
     };
     const failed = cases.filter((each, nth) => (isWhole || nth % 4 === 0) && !passes(systemFor(each, nth), each));

@@ -2,8 +2,9 @@ import type { Capability, SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
 import { mutantNamed } from '../../adapters/mutants/catalog.ts';
 import { wireShown } from '../../adapters/stdio/wireObservation.ts';
-import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { variantsUnder, variedAdapter } from '../../adapters/variants/catalog.ts';
 import type { Fixture, LawCase } from '../../fixtures/documents.ts';
+import { withDesign } from '../../model/design.ts';
 import type { Profile } from '../../model/profile.ts';
 import type { Outcome, Scenario } from '../../model/scenario.ts';
 import { properties, propertiesWithSafety } from '../../properties/catalog.ts';
@@ -50,7 +51,8 @@ export type Case = ScenarioCase | QuestionCase;
  *
  * @param outcomes what the faulty system has answered to the commands, where it is no planted fault that could be asked again.
  */
-export function withExpected(document: Fixture | LawCase, profile: Profile, outcomes: readonly Outcome[] = []): Case {
+export function withExpected(document: Fixture | LawCase, named: Profile, outcomes: readonly Outcome[] = []): Case {
+  const profile = withDesign(named, document.kind === 'tabletproof-law' ? undefined : document.scenario.design);
   const mutant = mutantNamed(document.mutant ?? '');
   const faulty = mutant && memoryAdapter(profile, mutant);
   return document.kind === 'tabletproof-law'
@@ -103,7 +105,9 @@ function scenarioCase(
 function invariantsFor(fixture: Fixture, profile: Profile): readonly Invariant[] {
   const scope = scopeOf(fixture.scenario);
   const judged = scope && propertiesWithSafety(scope).map(({ id }) => id);
-  const all = invariantsOf(fixture.scenario).filter(({ property }) => judged?.includes(property) ?? true);
+  const all = invariantsOf(withDesign(fixture.scenario, profile.design)).filter(
+    ({ property }) => judged?.includes(property) ?? true,
+  );
   const holds = (some: readonly Invariant[]): boolean => meets(memoryAdapter(profile), fixture.scenario, [], some);
   return !isDrawn(fixture) || holds(all) ? all : all.filter((each) => holds([each]));
 }
@@ -119,7 +123,7 @@ function questionCase(law: LawCase, profile: Profile): QuestionCase {
   const isOpen = property?.form !== 'law' || (isConvention([law.property], profile) && property.essence === undefined);
   const answers = law.calls.map((call) => memoryAdapter(profile).law(call));
   const claims = isOpen ? [] : lawClaims(property, law.calls, answers, profile);
-  const others = soundVariants.map((variant) => variedAdapter(profile, [variant]));
+  const others = variantsUnder(profile).map((variant) => variedAdapter(profile, [variant]));
   const expected = law.calls.map((call, nth) => {
     const answer = claims[nth];
     return answer !== undefined && others.every((other) => matches(other.law(call), answer)) ? { answer } : {};

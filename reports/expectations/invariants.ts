@@ -1,3 +1,4 @@
+import { designOf } from '../../model/design.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Pattern } from './expectation.ts';
 import { restingAt, snapshotRestIn } from './rest.ts';
@@ -25,6 +26,15 @@ export interface Invariant {
 
 /** The invariants of a scenario, each for as long as nothing happens there that might excuse a system. */
 export function invariantsOf(scenario: Scenario): readonly Invariant[] {
+  const { keep, slots } = designOf(scenario);
+  return usualInvariantsOf(scenario).filter(({ property, where }) => {
+    // A row of a job does not say how many newer ones there are, and a row of slots not how many waiting tasks hold.
+    if (keep > 1 && ['SN-4', 'SN-5', 'SP-7'].includes(property)) return false;
+    return slots === 'together' || !('used' in where);
+  });
+}
+
+function usualInvariantsOf(scenario: Scenario): readonly Invariant[] {
   const { topology, commands } = scenario;
   const rules =
     topology.sharedData === undefined ? [ofReplicas, ofLoads, ofTasks, ofSlots, ofStatistics].flat() : ofJobs;

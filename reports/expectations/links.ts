@@ -6,7 +6,7 @@ import { isHealthy } from './sights.ts';
 
 /**
  * The views that invariants are about: each row has the rows that belong to it, and itself one command earlier as `was`.
- * The runners in `examples/runners` make the same, and docs/reference/fixtures.md lists them.
+ * The runners in `examples/runners` make the same, and the README there lists them.
  */
 export type Linked = Readonly<Record<string, readonly ViewRow[]>>;
 

@@ -1,6 +1,6 @@
 import type { SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { soundVariants, variedAdapter } from '../../adapters/variants/catalog.ts';
+import { variantsUnder, variedAdapter } from '../../adapters/variants/catalog.ts';
 import { type Random, seeded } from '../../engine/index.ts';
 import { showHistory } from '../../model/commands/script.ts';
 import type { Profile } from '../../model/profile.ts';
@@ -38,7 +38,7 @@ export function memberOf(adapter: SyncAdapter): Member {
  * @param seed of the mixes. Another one gives a panel that has had no say in the expectations.
  */
 export function panelOf(profile: Profile, hasSharedData: boolean, seed = 0): readonly Member[] {
-  const variants = soundVariants.filter(({ clauses }) =>
+  const variants = variantsUnder(profile).filter(({ clauses }) =>
     clauses.some((id) => id.startsWith(hasSharedData ? 'S' : 'R')),
   );
   const random = seeded(seed);

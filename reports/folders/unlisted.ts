@@ -27,6 +27,7 @@ const markdownMark = new RegExp(
     /^Made by tabletproof \d/,
     /; profile \S+, seed -?\d+, /,
     /^###? Properties\n\n\| property \| verdict \| checks \| promise \|$/,
+    /^###? Properties\n\n\| property \| clauses \| level \| verdict \| exercised \| what it promises \|$/,
   ]
     .map(({ source }) => source)
     .join('|'),

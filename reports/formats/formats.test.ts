@@ -96,3 +96,12 @@ test('an annotation hides a secret that a URL has encoded', () => {
   const [line] = annotations({ ...view, verdict: { ...view.verdict, problem: { level: 'error', text } } }, '.');
   expect(line).toMatch(/::GET \/\?p=\*\*\*$/);
 });
+
+test('JUnit and SARIF name a declared design, and none where there is none', () => {
+  const designed = campaignView(told({ ...findings.result, design: { reads: 'quorum', keep: 3 } }));
+  const designIn = (view: typeof designed) => JSON.parse(sarifJson(view, '.', '1')).runs[0].properties.design;
+  expect(junitXml(designed)).toContain(`<property name="design" value="reads: 'quorum', keep: 3"/>`);
+  expect(designIn(designed)).toEqual({ reads: 'quorum', keep: 3 });
+  expect(junitXml(campaignView(findings))).not.toContain('name="design"');
+  expect(designIn(campaignView(findings))).toBeUndefined();
+});

@@ -1,4 +1,4 @@
-import { basisSentence } from '../basis.ts';
+import { basisSentence, designLines } from '../basis.ts';
 import type { FiledStory, Findings, ShellCommand } from '../findings.ts';
 import { stackMarkup } from '../stacks.ts';
 import type { Citation } from '../story/citations.ts';
@@ -32,7 +32,7 @@ export function findingBody(story: FiledStory, findings: Findings): Markup {
     ${measured(story)}${stackMarkup(counterexample.stacks)}${logged(story)}${questionTables(story.questions)}
     ${story.proof.length > 0 && html`<h4>${course ? 'The rows that show it' : 'Answers'}</h4>${comparisonTable(story.proof, isCompared(course))}`}
     ${course && [parting(course, topic), picture(course, topic, anchorOf(story)), isAboutScores && scorePlot(course)]}
-    ${counterexample.basis && html`<h4>Why this is required</h4><p>${basisSentence(counterexample.basis)}</p>`}${citations(story.citations)}
+    ${counterexample.basis && html`<h4>Why this is required</h4><p>${basisSentence(counterexample.basis)}</p>`}${designLines(counterexample).map((line) => html`<p>${line}</p>`)}${citations(story.citations)}
     ${worstCase(story)}${ids(story)}
     <div class="again"><h4>Reproduce</h4><p class="soft">${originText(counterexample)} ${links(story, findings)} ${kindIdLines(counterexample)}</p>${commands.map(command)}</div>`;
 }

@@ -83,6 +83,24 @@ tbody th code { display: inline-block; width: max-content; max-width: 28em; }
 .cell { display: inline-block; max-width: 100%; margin-right: 8px; }
 mark { padding: 0 4px; border-radius: 3px; background: var(--idle); color: inherit; font-weight: bold; }
 td:last-child mark { background: var(--bad); }
+.sequence { min-width: calc(220px + var(--lanes) * 170px); margin: 8px 0; padding: 0; list-style: none; }
+.sequence li { position: relative; display: grid; grid-template-columns: 64px minmax(0, 1fr) 190px; gap: 0 8px; }
+.sequence li > span, .sequence code { align-self: center; font-size: 12px; }
+.sequence li > span { text-align: right; }
+.sequence .heads, .sequence .lanes { display: grid; grid-template-columns: repeat(calc(2 * var(--lanes)), minmax(0, 1fr)); text-align: center; }
+.sequence .lanes { align-items: center; background: linear-gradient(to right, transparent calc(50% - 1px), var(--rule) 0 calc(50% + 1px), transparent 0) 0 0 / calc(100% / var(--lanes)); }
+.sequence p { margin: 4px 0; color: var(--soft); font: 12px/1.3 ui-monospace, "DejaVu Sans Mono", Consolas, monospace; overflow-wrap: anywhere; }
+.sequence .key p { color: var(--ink); }
+.sequence .note { margin: 3px 4px; padding: 2px 6px; border: 1px solid var(--edge); border-radius: 4px; background: var(--tone); }
+.arrow { --line: currentColor; position: relative; padding: 0 12px 2px; border-bottom: 1.5px solid var(--line); }
+.arrow span { background: var(--page); }
+.arrow::after { content: ""; position: absolute; bottom: -6px; border: 5px solid transparent; }
+.arrow.right::after { right: 0; border-right: 0; border-left: 9px solid var(--line); }
+.arrow.left::after { left: 0; border-left: 0; border-right: 9px solid var(--line); }
+.arrow.late { --line: var(--warn-ink); border-bottom-style: dashed; }
+.arrow.lost { --line: var(--bad-ink); border-bottom-style: dotted; }
+.arrow.lost::after { content: "\\2715"; bottom: -9px; border: 0; color: var(--line); font-size: 14px; }
+.unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 
 .wide { display: block; width: 100%; min-width: 1000px; font-size: 10.6px; }
 text { fill: var(--ink); }

@@ -1,16 +1,10 @@
 /** The losses of data that a run has seen and tolerated. Reports name them before the promises that were kept. */
 
-import {
-  type CampaignResult,
-  type Counterexample,
-  isSharedDataSuite,
-  nameOf,
-  type PropertyResult,
-} from '../../engine/index.ts';
+import { isSharedDataSuite, nameOf, type PropertyResult, type RunFinding, type RunResult } from '../../engine/index.ts';
 import { grouped } from '../../model/util/lists.ts';
 import { plain } from '../text.ts';
 
-type Judged = Pick<CampaignResult, 'properties' | 'counterexamples' | 'deviations'>;
+type Judged = Pick<RunResult, 'properties' | 'counterexamples' | 'deviations'>;
 
 /** What stands above {@link lossLines}. */
 export const LOSSES = 'Data was lost, and that is tolerated';
@@ -25,7 +19,7 @@ const promisesOfData = {
 };
 
 /** The failures that lose data, and that a known deviation or a baseline excuses. */
-export function toleratedLosses({ counterexamples }: Pick<Judged, 'counterexamples'>): readonly Counterexample[] {
+export function toleratedLosses({ counterexamples }: Pick<Judged, 'counterexamples'>): readonly RunFinding[] {
   return counterexamples.filter(({ losesRows, tolerated }) => losesRows === true && tolerated === true);
 }
 
@@ -51,7 +45,7 @@ export function lossLines(result: Judged): readonly string[] {
   ];
 }
 
-function reasonsFor({ property, toleratedBy }: Counterexample, { deviations }: Judged): readonly string[] {
+function reasonsFor({ property, toleratedBy }: RunFinding, { deviations }: Judged): readonly string[] {
   if (toleratedBy?.rule === 'baseline') return ['the baseline loses data in the same way'];
   const entries = (deviations?.known ?? []).filter(
     (known) => known.property === property && toleratedBy?.deviations?.includes(nameOf(known)),

@@ -1,6 +1,6 @@
-import { type CampaignResult, type PropertyResult, subjectResults } from '../../engine/index.ts';
+import { type PropertyResult, type RunResult, scopesOf, subjectResults } from '../../engine/index.ts';
 import { grouped } from '../../model/util/lists.ts';
-import { isInSuites, subjectDefinitions } from '../../properties/subjects.ts';
+import { subjectDefinitions } from '../../properties/subjects.ts';
 import type { ListedPromise, PromiseGroup } from '../document/blocks.ts';
 import { capitalized, counted } from '../text.ts';
 import { contradictedIn } from './losses.ts';
@@ -8,7 +8,7 @@ import { subjectTitle } from './subjectTitle.ts';
 
 // What reports list under "Promises kept" and "Not checked". A promise is a property, named by its title.
 
-type Judged = Pick<CampaignResult, 'properties' | 'goals' | 'counterexamples'>;
+type Judged = Pick<RunResult, 'properties' | 'goals' | 'scopes' | 'counterexamples'>;
 
 const mainIds: readonly string[] = Object.values(subjectDefinitions).flatMap(({ main }) => main);
 
@@ -27,11 +27,9 @@ export function keptIn(result: Judged): readonly PropertyResult[] {
 
 /** The promises that held, by subject. A promise of several subjects is listed under the first. */
 export function keptGroups(result: Judged): readonly PromiseGroup[] {
-  const subjects = subjectResults(result).flatMap(({ subject, verdict }) => (verdict === 'not checked' ? [] : subject));
-  const bySubject = grouped(
-    keptIn(result),
-    (property) => subjects.find((each) => isInSuites(property, [each])) ?? 'other',
-  );
+  const scopes = scopesOf(result);
+  const subjects = scopes.map(({ subject }) => subject);
+  const bySubject = grouped(keptIn(result), ({ id }) => scopes.find(({ own }) => own.includes(id))?.subject ?? 'other');
   return [...subjects, 'other' as const].flatMap((subject) => {
     const members = bySubject.get(subject);
     if (members === undefined) return [];
@@ -51,29 +49,28 @@ function listedAsKept(property: PropertyResult): ListedPromise {
 }
 
 /** The properties of the run that have neither passed nor failed. */
-export function uncheckedIn({ properties }: Pick<CampaignResult, 'properties'>): readonly PropertyResult[] {
+export function uncheckedIn({ properties }: Pick<RunResult, 'properties'>): readonly PropertyResult[] {
   return properties.filter(({ verdict }) => verdict === 'unknown' || verdict === 'vacuous');
 }
 
 /** The promises that were not checked, by the reason. */
-export function uncheckedGroups(
-  result: Pick<CampaignResult, 'properties' | 'bailed'>,
-): readonly Required<PromiseGroup>[] {
+export function uncheckedGroups(result: Pick<RunResult, 'properties' | 'bailed'>): readonly Required<PromiseGroup>[] {
   const unchecked = uncheckedIn(result);
-  const reasonOf = ({ unable, unshown, verdict }: PropertyResult): string => {
-    if ((unable ?? unshown) !== undefined) return 'the target lacks a command or a view that is needed';
-    if (result.bailed) return 'the run ended at its first violation, as --bail asks';
-    return verdict === 'vacuous' ? 'no scenario reached the situation in question' : 'no result could be had';
+  const reasonOf = ({ unable, unshown, verdict, reason, reasonId }: PropertyResult): string => {
+    if (reasonId === 'not-applicable') return `: ${reason}`;
+    if ((unable ?? unshown) !== undefined) return ', because the target lacks a command or a view that is needed';
+    if (result.bailed) return ', because the run ended at its first violation (see --bail)';
+    return `, because ${verdict === 'vacuous' ? 'no scenario reached the situation in question' : 'no result could be had'}`;
   };
   return [...grouped(unchecked, reasonOf)].map(([reason, members]) => ({
-    heading: `${counted(members.length, 'promise')}, because ${reason}`,
+    heading: `${counted(members.length, 'promise')}${reason}`,
     promises: members.map(({ id, title, reason: detail }) => ({ id, title, detail })),
   }));
 }
 
 /** One line with the subjects that were no part of the run; none if all were. */
 export function otherSubjectLines(result: Judged): readonly string[] {
-  const others = subjectResults(result).filter(({ verdict }) => verdict === 'not checked');
+  const others = subjectResults(result).filter(({ properties }) => properties === 0);
   const titles = others.map(({ subject }) => subjectDefinitions[subject].title);
   return titles.length === 0 ? [] : [`not part of this run: ${titles.join('; ')}`];
 }

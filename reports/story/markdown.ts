@@ -1,5 +1,5 @@
 import type { Witness } from '../../engine/index.ts';
-import { basisSentence } from '../basis.ts';
+import { basisSentence, designLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { stackBlocks } from '../stacks.ts';
 import { markdownStyle } from '../style.ts';
@@ -74,6 +74,7 @@ function basisBlocks({ citations, counterexample }: Story): string[] {
   const { basis } = counterexample;
   return [
     ...(basis === undefined ? [] : [markdown(basisSentence(basis))]),
+    ...designLines(counterexample).map((line) => markdown(line)),
     ...citations.map(citationMarkdown),
     ...measuredOf(counterexample).map(([label, text]) => `**${capitalized(label)}:** ${markdown(text)}`),
   ];

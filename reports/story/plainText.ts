@@ -1,4 +1,4 @@
-import { basisText, declarableLines } from '../basis.ts';
+import { basisText, declarableLines, designLines } from '../basis.ts';
 import type { FiledStory } from '../findings.ts';
 import { narrate, narrateOutcome } from '../narrate.ts';
 import { type StackForm, stackLines } from '../stacks.ts';
@@ -37,6 +37,7 @@ export function storyLines(story: Story, form: StackForm = 'brief'): Labelled[] 
     stack: stackLines(counterexample.stacks, form),
     ...Object.fromEntries(measuredOf(counterexample).map(([label, text]) => [label, [text]])),
     basis: basis === undefined ? [] : [basisText(basis), ...declarableLines(basis)],
+    design: designLines(counterexample),
     docs: [...cited.map(({ clause, promise }) => `${clause}: ${promise}`), ...new Set(cited.map(({ url }) => url))],
     asked: questions.map(({ law, given }) => `${law}: ${cellsText(given)}`),
     rows: course === undefined ? [] : story.proof.slice(0, ROWS_SHOWN).map(proofText),

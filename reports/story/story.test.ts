@@ -6,7 +6,8 @@ import type { Command, Scenario } from '../../model/scenario.ts';
 import { properties } from '../../properties/catalog.ts';
 import { clauses } from '../../properties/clauses.ts';
 import { basisOf } from '../../properties/questions/index.ts';
-import { campaignArticle } from '../campaign/body.ts';
+import { campaignDocument } from '../campaign/document.ts';
+import { articleOf } from '../document/article.ts';
 import { articleMarkdown } from '../document/markdown.ts';
 import { plainStyle } from '../style.ts';
 import { planted, told } from '../testing/planted.ts';
@@ -103,7 +104,7 @@ test('the reports of a leaked slot begin with it, count free slots, and fail onl
   expect(page).toMatch(/<h2>Violations.*1\/2 free.*<h2>Subjects/s);
   expect(page.match(/(?<=fail<\/span> <a [^>]+>)R\d+/g)).toEqual(['R29']);
   expect(page).toMatch(/R10<\/t[dh]><td><span class="tag idle">related/);
-  expect(articleMarkdown(campaignArticle(findings))).toMatch(/## Violation.*\| subject/s);
+  expect(articleMarkdown(articleOf(campaignDocument(findings)))).toMatch(/## Violation.*\| subject/s);
 });
 
 test('a leaked slot is one cause, told at the second of the timeout', { tags: 'long' }, async () => {

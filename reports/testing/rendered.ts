@@ -1,10 +1,8 @@
 /** The forms of a document that tests read. */
 
 import { campaignDocument } from '../campaign/document.ts';
-import { caseArticle } from '../cases/body.ts';
 import type { CaseReport } from '../cases/report.ts';
 import { caseDocument } from '../cases/view.ts';
-import { articlePage } from '../document/page.ts';
 import { screenText } from '../document/terminal.ts';
 import { reportView } from '../document/view.ts';
 import type { Findings } from '../findings.ts';
@@ -12,7 +10,7 @@ import type { Findings } from '../findings.ts';
 export const campaignView = (findings: Findings) => reportView(campaignDocument(findings));
 export const reportPage = (findings: Findings) => campaignView(findings).page();
 export const jobSummary = (findings: Findings) => campaignView(findings).summary();
-export const casePage = (report: CaseReport) => articlePage(caseArticle(report));
+export const casePage = (report: CaseReport) => reportView(caseDocument(report)).page();
 
 /** All but the last line, which has the verdict and is never broken. */
 export function terminalText(report: CaseReport, { columns, verbose }: { columns: number; verbose?: boolean }): string {

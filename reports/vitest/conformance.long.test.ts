@@ -29,6 +29,9 @@ const projects = {
   rightTwin: twin,
   custom: `properties: ['X-1'], customProperties: [{ id: 'X-1', title: 'no loads', suite: 'balancing',
     check({ command }, report) { if (command.do === 'load') report.violated('a load', 'there is one'); } }]`,
+  ofSubject: `suites: ['quorum'], runs: 1, length: 5, customProperties: [
+    { id: 'X-1', title: 'never', check(_, report) { report.violated('always', 'it fails'); } },
+    { id: 'X-2', title: 'elsewhere', suite: 'retention', check() {} }]`,
 } as const;
 
 /** A process that starts vitest and judges four times may have to wait for others. */
@@ -124,6 +127,11 @@ describe('conformance()', () => {
     expect(testsOf('custom', 'failed')).toMatchObject([
       { title: 'X-1 (must): no loads', failureMessages: [expect.stringMatching(/a load.*--custom-properties/s)] },
     ]);
+  });
+
+  test('checks a custom property without a suite with a subject too, and skips one of another suite', () => {
+    expect(testsOf('ofSubject', 'failed')).toMatchObject([{ title: 'X-1 (must): never' }]);
+    expect(testsOf('ofSubject', 'skipped').map(({ title }) => title)).toContain('X-2 (must): elsewhere');
   });
 
   test('fails for a MUST that was never exercised, and skips a SHOULD', () => {

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, test } from 'vitest';
 import { isBreakdown } from '../../properties/breakdown.ts';
-import { properties as builtIn, inSuites, propertiesWithSafety } from '../../properties/catalog.ts';
+import { properties as builtIn, propertiesWithSafety } from '../../properties/catalog.ts';
 import { customProperties } from '../../properties/custom/index.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
 import { suites as allSuites } from '../../properties/questions/index.ts';
-import { selectedAmong, suitesFor, suitesOf } from '../../properties/selection.ts';
+import { isCheckedIn, selectedAmong, suitesFor, suitesOf, whyNotChecked } from '../../properties/selection.ts';
 import { isBaseSuite, isInSuites } from '../../properties/subjects.ts';
 import { noteLines } from '../basis.ts';
 import { type Findings, newCauses } from '../findings.ts';
@@ -19,6 +19,7 @@ import { plain } from '../text.ts';
 import { judge, profileOf, type RunCampaign } from './judging.ts';
 import { type ConformanceSettings, expectValidSettings, folderOf, shardOf } from './options.ts';
 import { withProgress } from './progress.ts';
+import { realTimers } from './realTimers.ts';
 import { type Ending, endingOf, findingsText, whyNoVerdict } from './telling.ts';
 import { Violation } from './violation.ts';
 
@@ -28,8 +29,9 @@ const NO_TIMEOUT = 0;
 /** Declares the tests of `conformance`. */
 export function declareConformance(options: ConformanceSettings, campaign: RunCampaign): void {
   expectValidSettings(options);
-  const all = [...builtIn, ...customProperties(options.customProperties ?? [])];
-  const selected = selectedAmong(inSuites(all, options.suites ?? allSuites), options, profileOf(options));
+  const custom = customProperties(options.customProperties ?? []);
+  const all = [...builtIn, ...custom].filter((each) => isCheckedIn(each, options.suites ?? allSuites));
+  const selected = selectedAmong(all, options, profileOf(options));
   const suites = options.suites ?? suitesOf(selected);
   const isNarrowed = (options.properties ?? []).length + (options.clauses ?? []).length > 0;
   const run = isNarrowed || suites.every(isBaseSuite) ? suitesFor(selected, suites) : suites;
@@ -38,6 +40,7 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
   const declared = describe('conformance', () => {
     let judged: Findings;
     beforeAll(async () => {
+      using _ = realTimers();
       const out = folderOf(options, declared.suite?.id ?? '');
       judged = await withoutSecrets(() =>
         judge({ ...options, out }, run, [...properties, ...watched], async (planned) => {
@@ -50,8 +53,12 @@ export function declareConformance(options: ConformanceSettings, campaign: RunCa
     declareJudged(options, () => judged);
     const endingFor = endingsOf(options, () => judged);
     for (const [nth, suite] of suites.entries()) {
-      const undeclared = properties.filter((each) => !isInSuites(each, suites.slice(0, nth)));
+      const undeclared = properties.filter((each) => !isCheckedIn(each, suites.slice(0, nth)));
       declareSuite(suite, undeclared, options, endingFor);
+    }
+    for (const property of custom.filter((each) => !selected.includes(each))) {
+      const why = all.includes(property) ? 'it was not selected' : whyNotChecked(property);
+      test(testName(property), ({ skip }) => skip(`not checked: ${why}`));
     }
     if (watched.length > 0) declareSafety(watched, () => judged);
     if (options.deviations !== undefined) declareUpToDate(() => judged);
@@ -73,19 +80,22 @@ function openingLines(judged: Findings): readonly string[] {
   ];
 }
 
+const testName = ({ id, level, title }: Property): string => `${id} (${level}): ${title}`;
+
 function declareSuite(
   suite: Suite,
   properties: readonly Property[],
   { tags }: ConformanceSettings,
   endingFor: (id: string) => Ending,
 ): void {
-  const declared = inSuites(properties, [suite]);
+  const declared = properties.filter((each) => isCheckedIn(each, [suite]));
   if (declared.length === 0) return;
   describe(suite, () => {
-    for (const { id, level, title } of declared) {
+    for (const property of declared) {
+      const { id, level } = property;
       const tagged = tags === true ? { tags: [level, suite] } : {};
       // Trying again would only ask the same campaign.
-      test(`${id} (${level}): ${title}`, { retry: 0, ...tagged }, async ({ annotate, skip }) => {
+      test(testName(property), { retry: 0, ...tagged }, async ({ annotate, skip }) => {
         const ending = endingFor(id);
         if (ending.kind === 'note') await annotate(ending.why);
         if (ending.kind === 'skip' || ending.kind === 'waits') skip(ending.why);

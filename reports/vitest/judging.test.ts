@@ -39,6 +39,11 @@ test('a subject whose main promise the system gives no chance fails the first te
   expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-3.*capabilities: .*crashBackend/s);
 });
 
+test('so does a main promise that is named beside those of other subjects', { tags: 'long' }, async () => {
+  const { result } = await judged({ adapter: little, runs: 2, length: 30, properties: ['WQ-8', 'WQ-13', 'SL-1'] });
+  expect(whyNoVerdict(result, false)).toMatch(/a main promise was not checked: WQ-13/);
+});
+
 test('a finding is shrunk although the system throws in a later run', { tags: 'long' }, async () => {
   let hasThrown = false;
   const adapter = (profile: Profile): SyncAdapter => {

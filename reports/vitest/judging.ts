@@ -3,19 +3,30 @@ import { memoryAdapter } from '../../adapters/memory.ts';
 import { flawOfAdapter } from '../../adapters/module/form.ts';
 import { withUserCode } from '../../adapters/module/userCode.ts';
 import type { CampaignOptions, CampaignResult } from '../../engine/index.ts';
-import { campaignDefaults, drawableSuites, holding, judgedWithList, runCampaign } from '../../engine/index.ts';
+import {
+  campaignDefaults,
+  drawableSuites,
+  holding,
+  judgedWithList,
+  runCampaign,
+  suitesForTarget,
+} from '../../engine/index.ts';
 import { readDeviations } from '../../fixtures/deviations/read.ts';
 import { shippedDeviationsFile } from '../../fixtures/deviations/shipped.ts';
 import { listFor } from '../../fixtures/deviations/stepped.ts';
 import { expectProfile } from '../../fixtures/read.ts';
 import type { Profile } from '../../model/profile.ts';
+import { propertiesWithSafety } from '../../properties/catalog.ts';
 import type { Property, Suite } from '../../properties/questions/index.ts';
-import { campaignArticle } from '../campaign/body.ts';
+import { isCheckedIn } from '../../properties/selection.ts';
+import { campaignDocument } from '../campaign/document.ts';
+import { articleOf } from '../document/article.ts';
+import { writeDocument } from '../document/folder.ts';
 import { articlePage } from '../document/page.ts';
 import { type Findings, findingsOf } from '../findings.ts';
-import { writeFindings } from '../folder.ts';
 import { openReport } from '../folders/report.ts';
 import { namedByAdapter } from '../namedTarget.ts';
+import { isMainPromise } from '../outline/promises.ts';
 import type { ConformanceSettings } from './options.ts';
 import { withOutOfReach } from './reach.ts';
 
@@ -42,7 +53,8 @@ export async function judge(
   using folder = openReport(options.out, ['report.html']);
   const adapter = await adapterOf(options, profile);
   try {
-    const result = await judged(options, campaignOf(options, adapter, profile, suites, properties), run);
+    const campaign = campaignOf(options, adapter, profile, suites, properties);
+    const result = withNamedPromises(await judged(options, campaign, run), options);
     const findings = findingsOf(result, {
       out: folder.path,
       named: namedByAdapter({ ...result, target: options.replayTarget ?? result.target }),
@@ -50,11 +62,23 @@ export async function judge(
       date: new Date(),
       inForce: adapter.inForce,
     });
-    writeFindings(findings, new Map([['report.html', articlePage(campaignArticle(findings))]]));
+    const document = campaignDocument(findings);
+    writeDocument(document, new Map([['report.html', articlePage(articleOf(document))]]));
     return findings;
   } finally {
     if (adapter.mode === 'async') await adapter.close();
   }
+}
+
+/** A subject's main promise that the user has named must be checked, as if its subject had been chosen. */
+function withNamedPromises(result: CampaignResult, { properties = [] }: ConformanceSettings): CampaignResult {
+  const named = properties.map((id) => id.trim().toUpperCase());
+  return {
+    ...result,
+    properties: result.properties.map((each) =>
+      named.includes(each.id) && isMainPromise(each) ? { ...each, isMain: true } : each,
+    ),
+  };
 }
 
 /** The profile that the options name. */
@@ -87,9 +111,12 @@ function campaignOf(
   options: ConformanceSettings,
   adapter: Adapter,
   profile: Profile,
-  wanted: readonly Suite[],
-  properties: readonly Property[],
+  declared: readonly Suite[],
+  tested: readonly Property[],
 ): CampaignOptions {
+  // The tests were declared before the system could say that it has fewer suites.
+  const wanted = suitesForTarget(adapter, declared, options.suites !== undefined);
+  const properties = wanted === declared ? tested : judgedAmong(tested, wanted);
   const suites = options.suites === undefined ? drawableSuites(wanted, adapter.capabilities) : wanted;
   if (
     options.ownCommands !== undefined &&
@@ -102,9 +129,7 @@ function campaignOf(
     suites,
     properties: properties.filter((each) => suites.includes(each.suite) || !wanted.includes(each.suite)),
     only:
-      (options.properties ?? []).length + (options.clauses ?? []).length > 0
-        ? properties.map(({ id }) => id)
-        : undefined,
+      (options.properties ?? []).length + (options.clauses ?? []).length > 0 ? tested.map(({ id }) => id) : undefined,
     runs: options.runs ?? campaignDefaults.runs,
     length: options.length ?? campaignDefaults.length,
     seed: options.seed ?? campaignDefaults.seed,
@@ -115,6 +140,11 @@ function campaignOf(
     ownCommands: options.ownCommands,
     conventions: options.conventions,
   };
+}
+
+function judgedAmong(properties: readonly Property[], suites: readonly Suite[]): readonly Property[] {
+  const builtIn = propertiesWithSafety(suites);
+  return properties.filter((each) => isCheckedIn(each, suites) || builtIn.includes(each));
 }
 
 async function judged(

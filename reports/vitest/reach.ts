@@ -1,6 +1,13 @@
 import { type Capability, commandKinds, type SyncAdapter } from '../../adapters/adapter.ts';
 import { memoryAdapter } from '../../adapters/memory.ts';
-import { type CampaignOptions, type CampaignResult, campaignDefaults, runCampaign } from '../../engine/index.ts';
+import {
+  type CampaignOptions,
+  type CampaignResult,
+  campaignDefaults,
+  judged,
+  runCampaign,
+} from '../../engine/index.ts';
+import { notJudged } from '../../engine/search/index.ts';
 import type { Profile } from '../../model/profile.ts';
 import { referenceRules } from '../../model/replication/rules.ts';
 import type { Topology } from '../../model/scenario.ts';
@@ -34,17 +41,10 @@ export async function withOutOfReach(result: CampaignResult, campaign: CampaignO
     },
     ...{ runs: RUNS, shrinkExecutions: 0, timeLimitMs: undefined },
   });
-  const beyond = new Set(tried.properties.filter(({ exercised }) => exercised === 0).map(({ id }) => id));
-  const open = {
-    verdict: 'unknown',
-    reasonId: 'unable',
-    unable,
-    reason: reasonFor(adapter.capabilities, unable),
-  } as const;
-  return {
-    ...result,
-    properties: result.properties.map((each) => (beyond.has(each.id) ? { ...each, ...open } : each)),
-  };
+  const reason = reasonFor(adapter.capabilities, unable);
+  const beyond = tried.properties.filter(({ exercised }) => exercised === 0);
+  const lacks = beyond.map(({ id }) => ({ ...notJudged(id, 'unable', reason), unable }));
+  return judged({ ...result, records: [...(result.records ?? []), ...lacks] });
 }
 
 /** Names what the target can do or what it cannot, whichever is less. */

@@ -3,6 +3,7 @@ import type { CampaignResult, PropertyResult } from '../../engine/index.ts';
 import { findingsOf } from '../findings.ts';
 import { shardOf } from './options.ts';
 import { endingOf, whyNoVerdict } from './telling.ts';
+import { Violation } from './violation.ts';
 
 function judged(property: Partial<PropertyResult>, rest: Partial<CampaignResult> = {}) {
   const head = { id: 'SL-4', title: 'a title', clauses: [], level: 'must', suite: 'balancing', exercised: 1 } as const;
@@ -45,4 +46,8 @@ test('shards have every property once', () => {
   const all = [1, 2, 3, 4, 5, 6, 7];
   expect(['1/3', '2/3', '3/3'].flatMap((shard) => shardOf(all, shard)).sort()).toEqual(all);
   for (const shard of ['0/3', '4/3', 'a/b', '1']) expect(() => shardOf(all, shard)).toThrow(/part of a whole/);
+});
+
+test('a headline is not called a violation twice', () => {
+  expect(new Violation('Violation: writes are lost').stack).toBe('Violation: writes are lost');
 });

@@ -1,6 +1,6 @@
 /** How the tests of `conformance` end. The records of the campaign decide that, as they decide the exit code of `certify`. */
 
-import { type CampaignResult, campaignRecords, type FailureKind, type PropertyResult } from '../../engine/index.ts';
+import { type CampaignResult, type FailureKind, type PropertyResult, runRecords } from '../../engine/index.ts';
 import { fold, WHOLE_RUN, waived } from '../../engine/search/index.ts';
 import { properties } from '../../properties/catalog.ts';
 import { subjectDefinitions } from '../../properties/subjects.ts';
@@ -35,7 +35,7 @@ function lackingMainPromises({ properties: judged }: CampaignResult, isPart: boo
 function foldedForTests(result: CampaignResult, isPart: boolean) {
   const main = lackingMainPromises(result, isPart);
   const excused = result.properties.filter((each) => isBeyondSystem(each) && !main.includes(each)).map(({ id }) => id);
-  return fold(campaignRecords(result).map((record) => (excused.includes(record.promise) ? waived(record) : record)));
+  return fold(runRecords(result).map((record) => (excused.includes(record.promise) ? waived(record) : record)));
 }
 
 /** How the test of a property ends. A waived record skips it, and any other that is no pass fails it or the test of its cause. */
@@ -45,7 +45,7 @@ export function endingOf(id: string, judged: Findings, isPart = false): Ending {
   const { verdict, promises } = foldedForTests(result, isPart);
   const record = promises.get(id);
   if (property === undefined || record === undefined)
-    return { kind: 'skip', why: 'not checked: the system has no clusters of this kind' };
+    return { kind: 'skip', why: 'not checked: the system cannot run the suite of this property' };
   if (record.is === 'violated' && !record.isWaived)
     return { kind: 'fail', why: findingsText(judged, (failure) => failure.property === id) };
   const known = property.tolerated === true ? whyKnown(property, judged) : '';

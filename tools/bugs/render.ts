@@ -22,7 +22,7 @@ Each report contains a shell script that showed the bug without the kit, on a re
 The backends of that cluster were [reduced builds](results.md#tested-builds), and for 18 of the 20 bugs the cluster's intervals were shortened.
 
 The column [harm](../triage.md#harm) says what remained at the end of the bug's fixture. The shell scripts are less patient: they give the cluster at most two minutes to recover.
-To try a script on your own build, run \`npx tsx tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](cluster.md), runs the script, and exits with 1 if the bug shows.`;
+To try a script on your own build, run \`node tools/bugs/runScript.ts FOLDER REPORT\` in a clone of the kit. That starts a [cluster](cluster.md), runs the script, and exits with 1 if the bug shows.`;
 
 const sections: readonly (readonly [harms: readonly BugRow['harm'][], heading: string, meaning: string])[] = [
   [

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { startCeph } from '../../adapters/testing/ceph.ts';
 
-const usage = 'usage: tsx tools/ceph/up.ts FOLDER [--store memstore|bluestore] [--s3-port N] [--monitor-port N]';
+const usage = 'usage: node tools/ceph/up.ts FOLDER [--store memstore|bluestore] [--s3-port N] [--monitor-port N]';
 
 /** Starts a Ceph RADOS gateway in a folder and prints how to reach it, one variable a line. It runs until `down.ts FOLDER`. */
 async function main(): Promise<void> {

@@ -188,7 +188,7 @@ describe.skipIf(!answers)(`a cluster in containers${without}`, () => {
 
   test('leaves nothing when the kit is killed', async () => {
     const known = await namesIn(client);
-    const main = ['--import', 'tsx', 'cli/main.ts', 'certify', '--target', `containers:${file}`];
+    const main = ['cli/main.ts', 'certify', '--target', `containers:${file}`];
     const kit = spawn(process.execPath, main, { stdio: 'ignore' });
     const started = async () => (await namesIn(client)).find((name) => !known.includes(name));
     let name = await started();

@@ -77,7 +77,7 @@ function resolversBeside(libraries: readonly string[]): readonly string[] {
 
 /** The build is brought up to date first, so that no old `dist` is taken for the program. */
 function copyPackage(folder: string): void {
-  execFileSync(process.execPath, [join(root, 'tools/build.js')], { stdio: 'inherit' });
+  execFileSync(process.execPath, [join(root, 'tools/build/build.ts')], { stdio: 'inherit' });
   for (const path of ['package.json', 'dist', ...installedPackages()]) {
     cpSync(join(root, path), join(folder, path), { recursive: true, dereference: true });
   }

@@ -1,4 +1,4 @@
-# The reference in the roles of StarRocks, from the image that `npx tsx tools/containers/build.ts` makes without any registry.
+# The reference in the roles of StarRocks, from the image that `node tools/containers/build.ts` makes without any registry.
 # It notices and repairs within seconds what takes a release minutes.
 $schema: ../../fixtures/schemas/containers.schema.json
 frontend:

@@ -1,5 +1,5 @@
 # The reference with shared data: its objects lie in a store of their own, which the kit reads to judge snapshots and restores.
-# The image comes from `npx tsx tools/containers/build.ts`.
+# The image comes from `node tools/containers/build.ts`.
 $schema: ../../fixtures/schemas/containers.schema.json
 frontend:
   image: tabletproof-reference:local

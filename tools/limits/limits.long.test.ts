@@ -19,7 +19,7 @@ test('no internal limit and no time limit at its least value lets a failing run 
   timeout: 3_600_000,
 }, async () => {
   const count = isWhole ? Number.POSITIVE_INFINITY : 16;
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', MAIN, `${testSeed}`, `${count}`]);
+  const { stdout } = await promisify(execFile)(process.execPath, [MAIN, `${testSeed}`, `${count}`]);
   const [head = '', ...lines] = stdout.trim().split('\n');
   const changed = lines.map((line): Changed => JSON.parse(line));
   // Fewer would mean that the limits are no longer recognised in the sources.

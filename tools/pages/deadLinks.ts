@@ -1,4 +1,4 @@
-/** Lists the links of an installed kit that lead to no file, and then fails: `tsx tools/pages/deadLinks.ts FOLDER`. */
+/** Lists the links of an installed kit that lead to no file, and then fails: `node tools/pages/deadLinks.ts FOLDER`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { proseOf } from './markdown.ts';

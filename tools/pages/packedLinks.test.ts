@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { withPackedLinks } from '../packedLinks.js';
+import { withPackedLinks } from '../build/packedLinks.ts';
 
 test.each([
   '[the quickstart](quickstart.md#1-install)',

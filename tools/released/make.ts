@@ -10,7 +10,7 @@ import { type ServedFolder, sharedData, type Told, tablets } from './served.ts';
 import { bucketKeys, type StartedServer, startProgram } from './startProgram.ts';
 
 /**
- * Writes samples of what a built program writes: `npx tsx tools/released/make.ts CHECKOUT FOLDER`, where CHECKOUT is the commit that is
+ * Writes samples of what a built program writes: `node tools/released/make.ts CHECKOUT FOLDER`, where CHECKOUT is the commit that is
  * released, after `npm ci && npm run build`. Done once for each version of the formats; the tests beside this file open the samples
  * with today's program.
  */

@@ -5,6 +5,7 @@ import { exactly, listOf, oneOf, open, optional, texts, words } from '../../mode
 /** The goals of the fixed scenarios, as reports, parts and recordings store them. */
 export const goals = listOf(
   open<GoalResult>({
+    id: optional('It stays the same when the situation is reworded. Absent in older files.', words),
     scenario: words,
     situation: words,
     decides: texts,

@@ -46,6 +46,7 @@ import {
 import type { Subject } from '../../properties/questions/index.ts';
 import { suiteNames } from '../../properties/questions/index.ts';
 import { rowKinds } from '../../properties/rowKinds.ts';
+import { design } from './design.ts';
 import { disagreement } from './disagreement.ts';
 import { schemaFile } from './file.ts';
 import { goals } from './goals.ts';
@@ -101,6 +102,7 @@ const counterexample = named(
     foundRun: natural,
     foundSource: optional(words),
     shrinkExecutions: natural,
+    excusedBy: optional(listOf(design)),
     circumstances: optional(circumstances),
     soundSystem: optional(words),
     repetition: optional(repetition),
@@ -178,6 +180,7 @@ const manifest = named(
     title: words,
     capabilities,
     profile,
+    design: optional(design),
     suites: listOf(oneOf(suiteNames), undefined, 1),
     seed: integer(),
     runs: natural,

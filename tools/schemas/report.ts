@@ -46,6 +46,7 @@ import { citationSchema, recordedRunSchema, unprovenSchema } from '../../reports
 import type { OldBugDocument } from '../../reports/oldBugs/entries.ts';
 import type { Report, ReportedCounterexample, UnconfirmedFailure } from '../../reports/report.ts';
 import type { ReportedSubject, ToleratedFailure } from '../../reports/tolerated.ts';
+import { design } from './design.ts';
 import { conditions } from './deviations.ts';
 import { schemaFile } from './file.ts';
 import { goals } from './goals.ts';
@@ -149,6 +150,7 @@ const counterexample = definition<ReportedCounterexample>(
     commands: described('Length of the shrunk scenario; 0 for a law.', count),
     subject: optional(subject),
     basis: optional(basis),
+    excusedBy: optional('Each declaration under which the same steps would pass.', listOf(design)),
     ...incidentDetails,
     foundCommands: count,
     foundRun: count,
@@ -278,6 +280,7 @@ const report = described(
     complete: described('False while the run goes on, and for ever when it was killed.', flag),
     target: described('The checked system, without secrets.', text(2_048)),
     profile: word,
+    design: optional(design),
     seed: integer(),
     runs: count,
     commands: count,

@@ -5,6 +5,7 @@ import { timingSchema } from '../../model/commands/timing.ts';
 import type { BackendSpec, Command, DiskSpec, Scenario, Topology } from '../../model/scenario.ts';
 import type { SharedDataSpec, VolumeSpec } from '../../model/snapshot/commands.ts';
 import {
+  between,
   closed,
   count,
   definition,
@@ -16,6 +17,7 @@ import {
   text,
   unionOf,
 } from '../../model/util/schema.ts';
+import { design } from './design.ts';
 import { schemaFile } from './file.ts';
 
 const disk = definition<DiskSpec>('disk', 'One storage path of a backend.', {
@@ -69,6 +71,8 @@ const scenario = described(
       'For the i-th command the decisions it takes, in order; missing ones are 0.',
       listOf(listOf(count, 100_000), 100_000),
     ),
+    design: optional(design),
+    seed: optional('Draws the random numbers of an adapter with fakeTimers; 0 when absent.', between(0, 2 ** 30)),
   }),
 );
 

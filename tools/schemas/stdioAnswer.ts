@@ -1,6 +1,13 @@
 import { allCapabilities, type Capability } from '../../adapters/adapter.ts';
-import { type Answers, PROTOCOL_VERSION, type WireChanges, type WireShown } from '../../adapters/stdio/wireTypes.ts';
-import type { Outcome, ResultSet, TabletContent } from '../../model/scenario.ts';
+import {
+  type Answers,
+  PROTOCOL_VERSION,
+  type WireAnyShown,
+  type WireChanges,
+  type WireGroup,
+  type WireOutcome,
+} from '../../adapters/stdio/wireTypes.ts';
+import type { ResultSet, TabletContent } from '../../model/scenario.ts';
 import {
   anyObjectOf,
   anything,
@@ -24,7 +31,8 @@ import {
   tagged,
   text,
 } from '../../model/util/schema.ts';
-import { MANY } from './cells.ts';
+import { MANY, SOME } from './cells.ts';
+import { design } from './design.ts';
 import { schemaFile } from './file.ts';
 import { sharedData } from './shownSharedData.ts';
 import { shownTablets } from './shownTablets.ts';
@@ -41,13 +49,14 @@ const resultSet = definition<ResultSet>('resultSet', "Columns and rows as text; 
   rows: listOf(listOf(orNull(text(1_048_576)), 256), MANY),
 });
 
-const outcomes: Cases<Outcome, 'kind'> = {
+const outcomes: Cases<WireOutcome, 'kind'> = {
   done: ['It was carried out.', {}],
   loaded: [
     'A load or a commit succeeded: visible now, or certainly later.',
     { status: oneOf(['VISIBLE', 'COMMITTED']) },
   ],
   answered: ['What a query or readReplica found, tablet by tablet.', { contents: listOf(content, MANY) }],
+  read: ['The loads whose rows a single replica group has read.', { loads: listOf(text(4_096), MANY) }],
   listed: [
     'What a statement showed: one result set for each statement that the command stands for.',
     { results: listOf(resultSet, 16) },
@@ -62,19 +71,30 @@ const outcomes: Cases<Outcome, 'kind'> = {
 const outcome = named(
   'outcome',
   'How a command ended.',
-  tagged<Outcome, 'kind'>('kind', outcomes, { done: 'doneOutcome' }),
+  tagged<WireOutcome, 'kind'>('kind', outcomes, { done: 'doneOutcome' }),
 );
 
 const nowMs = described('Milliseconds since the cluster was opened; all times are on this clock.', count);
-const shown = { ...shownTablets, sharedData: optional(sharedData) };
+const node = definition<WireGroup['nodes'][number]>('node', 'A member of a single replica group.', {
+  name: text(4_096),
+  alive: flag,
+  writes: described('How many of the writes it has stored, without a gap.', count),
+});
 
-const observation = named<WireShown>(
+const group = definition<WireGroup>('group', 'A single replica group, in place of backends, tables and tasks.', {
+  writes: described('How many writes are committed.', count),
+  nodes: listOf(node, SOME),
+});
+
+const shown = { ...shownTablets, sharedData: optional(sharedData), group: optional(group) };
+
+const observation = named<WireAnyShown>(
   'observation',
   'What a client sees of the cluster at one moment. Fields in capitals are columns of the documented statements.',
   requiredWithout(
-    'sharedData',
+    ['sharedData', 'group'],
     ['backends', 'tables', 'pending', 'running', 'history', 'scheduled', 'slots'],
-    closed<WireChanges & Pick<WireShown, 'nowMs'>>({ nowMs, ...shown }),
+    closed<WireChanges & Pick<WireAnyShown, 'nowMs'>>({ nowMs, ...shown }),
   ),
 );
 
@@ -98,6 +118,7 @@ const hello = definition<Answer<'hello'> & { readonly protocol: typeof PROTOCOL_
     protocol: described('The version of the protocol that it speaks.', exactly(PROTOCOL_VERSION)),
     name: described('Its name in reports.', text(200, 1)),
     takesSkew: optional('It obeys isSkewed of createTable, and so gets tablets of unequal sizes.', flag),
+    design: optional(design),
     config: optional(
       "Numbers in which every new cluster differs from the profile, by the names of StarRocks' configuration.",
       mapOf(decimal(0)),

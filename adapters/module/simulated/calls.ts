@@ -5,13 +5,14 @@ import type { Command, Outcome, TimedCommand } from '../../../model/scenario.ts'
 import { type Happening, NoAnswer, type TargetError } from '../../adapter.ts';
 import { stacksOf, thrownBy } from '../blame.ts';
 import { OpenWaits } from '../openWaits.ts';
-import type { SimulatedClock, Timer } from './clock.ts';
 import type { Patience } from './patience.ts';
 import { placeOf } from './places.ts';
+import type { Runner } from './runner.ts';
+import type { Timer } from './timers.ts';
 
 /** What the commands are sent to. */
 export interface Stage {
-  readonly clock: SimulatedClock;
+  readonly runner: Runner;
   readonly patience: Patience;
   /** Whether the wait before has ended near a change of the system's own, so that even a single command may race with it. */
   readonly isAimed: boolean;
@@ -27,7 +28,7 @@ export interface Stage {
 
 /**
  * Which command the running code belongs to. Only this can tell commands apart that begin in one tick, and then await a promise before
- * their first timer. It slows promises down, so it is on for no others.
+ * their first timer. It costs time, so it is on for no others.
  */
 const caller = new AsyncLocalStorage<number>();
 
@@ -37,31 +38,30 @@ const caller = new AsyncLocalStorage<number>();
  * @returns the outcomes of those that were begun. The others have found nothing left to overlap with.
  */
 export async function play(stage: Stage, commands: readonly TimedCommand[]): Promise<readonly Outcome[]> {
-  const { clock, patience } = stage;
-  const startMs = clock.nowMs;
+  const { runner, patience } = stage;
+  const startMs = runner.nowMs;
   let timers = 0;
   const calls = new Calls(stage, commands);
-  clock.keepsPlaces = commands.length > 1 || stage.isAimed;
-  clock.onSet = (timer) => calls.noteTimer(timer);
+  runner.timers.keepsPlaces = commands.length > 1 || stage.isAimed;
+  runner.timers.onSet = (timer) => calls.noteTimer(timer);
   try {
     await calls.beginDue();
     const prepare = (timer: Timer): Promise<void> => calls.prepareFor(timer);
     const span = () => patience.spanFor(calls.waiting());
-    for await (const timer of clock.whileWaiting(() => calls.areWaiting(), prepare, span)) {
+    for await (const timer of runner.whileWaiting(() => calls.areWaiting(), prepare, span)) {
       timers += 1;
       await calls.endTurn(timer);
       await calls.beginDue();
     }
-    patience.noteAnswer({ ms: clock.nowMs - startMs, timers });
+    patience.noteAnswer({ ms: runner.nowMs - startMs, timers });
     return calls.result();
   } catch (error) {
     if (error instanceof NoAnswer) for (const command of calls.waiting()) patience.noteHang(command);
     throw error instanceof NoAnswer ? calls.withPlaces(error) : error;
   } finally {
     calls.end();
-    clock.keepsPlaces = false;
-    clock.onSet = undefined;
-    caller.disable();
+    runner.timers.keepsPlaces = false;
+    runner.timers.onSet = undefined;
   }
 }
 
@@ -118,7 +118,7 @@ class Calls {
       const call = this.#begin();
       if (this.#isNextDue()) this.#assignTimers(call);
       else {
-        await this.#stage.clock.settle();
+        await this.#stage.runner.settle();
         this.#assignTimers(call);
         this.#turns += 1;
       }
@@ -132,7 +132,7 @@ class Calls {
     if (!this.#owners.has(timer)) await this.#stage.hasChanged();
   }
 
-  /** @param timer what has woken the system; undefined for real I/O. */
+  /** @param timer what has woken the system; undefined for I/O. */
   async endTurn(timer: Timer | undefined): Promise<void> {
     const owner = timer === undefined ? [...this.#waiting][0] : this.#owners.get(timer);
     this.#assignTimers(owner);
@@ -157,7 +157,7 @@ class Calls {
     const command = this.#commands[call];
     if (command === undefined) throw new RangeError('no command is left');
     const { shuffle } = timingOf(command);
-    if (shuffle !== undefined) this.#stage.clock.shuffle(shuffle);
+    if (shuffle !== undefined) this.#stage.runner.timers.shuffle(shuffle);
     this.#begun += 1;
     this.#turns = 0;
     this.#waiting.add(call);
@@ -176,7 +176,8 @@ class Calls {
       this.#thrown ??= thrownBy(`apply ${command.do}`, error);
     };
     try {
-      const answer = this.#commands.some((each) => timingOf(each).overlap === 0) ? caller.run(call, apply) : apply();
+      const sharesTick = this.#commands.some((each) => timingOf(each).overlap === 0);
+      const answer = this.#stage.runner.call(sharesTick ? () => caller.run(call, apply) : apply);
       if (answer instanceof Object && 'then' in answer) Promise.resolve(answer).then(answered).catch(failed);
       else answered(answer);
     } catch (error) {
@@ -201,7 +202,7 @@ class Calls {
 
   #noteWait(call: number, delayMs: number, origin: Error): void {
     this.#stage.happenings.push({
-      atMs: this.#stage.clock.nowMs,
+      atMs: this.#stage.runner.nowMs,
       is: 'waits',
       call,
       delayMs,
@@ -212,6 +213,6 @@ class Calls {
   }
 
   #note(happening: Pick<Happening, 'is' | 'call'>): void {
-    this.#stage.happenings.push({ atMs: this.#stage.clock.nowMs, ...happening });
+    this.#stage.happenings.push({ atMs: this.#stage.runner.nowMs, ...happening });
   }
 }

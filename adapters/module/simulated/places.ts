@@ -4,7 +4,8 @@ import { basename } from 'node:path';
 /** The innermost frame is mostly that of a helper such as `sleep`, so its callers are named too. */
 const FRAMES_SHOWN = 3;
 
-const foreign = /\bnode:|fake-timers|[\\/]module[\\/](?:simulated[\\/]\w+|plainSystem|userCode|calls)\.[jt]s/;
+const foreign =
+  /\bnode:|[\\/]adapters[\\/](?:simulator[\\/.]|linked\.)|[\\/]module[\\/](?:simulated[\\/]\w+|plainSystem|userCode|calls)\.[jt]s/;
 
 /** For example `sleep (store.ts:3), from Store.load (store.ts:41)`. A function without a name is left out, unless all are. */
 export function placeOf({ stack = '' }: Error): string {

@@ -2,40 +2,62 @@
  * Notices what the user's code has begun outside the simulation. Simulated time would outrun that, and make a hang, a timeout or a late
  * repair of it. Node.js has no complete list of such work, so it is followed by its asynchronous resources.
  */
-import { AsyncLocalStorage, AsyncResource, asyncWrapProviders, createHook } from 'node:async_hooks';
-import type { Replacement } from './globals.ts';
+import { AsyncResource, asyncWrapProviders, createHook } from 'node:async_hooks';
+import { MessagePort } from 'node:worker_threads';
+import { realNow } from '../../realTime.ts';
+import { type Fake, installer, intercept } from '../../simulator/intercept.ts';
+import { binding } from '../../simulator/network/bindings.ts';
+import { currentProcess, type SimulatedProcess, unsimulated } from '../../simulator/process.ts';
 
-/**
- * The event loop turns while real work is awaited, so the test runner and other scenarios make resources too. Waiting for their requests
- * does no harm, but a handle counts only if the user's code has made it.
- */
-const owner = new AsyncLocalStorage<RealWork>();
+/** How long after a message to a thread or program its reply is expected. */
+const REPLY_PATIENCE_MS = 5_000;
 
 // Node.js opens these two on first use, which would look as if the call that prints first had begun to wait for a pipe.
 void [process.stdout, process.stderr];
 
-/** Only the types of browsers describe it. */
-declare const WebAssembly: Record<'compile' | 'instantiate', (...args: unknown[]) => Promise<unknown>>;
-const compilers = Object.entries({ compile: WebAssembly.compile, instantiate: WebAssembly.instantiate });
+/** When each process has last sent something out of the simulation, in the call that is under way. */
+const sentAtMs = new WeakMap<SimulatedProcess, number>();
 
-/** A real timer, socket, program or thread. */
+const noteSending: Fake<object> = (process, args, real, self) => {
+  const descriptor = Reflect.get(self, 'fd');
+  if (descriptor !== 1 && descriptor !== 2) sentAtMs.set(process, realNow());
+  return real.apply(self, args);
+};
+
+const interceptSending = installer(() => {
+  intercept(MessagePort.prototype, 'postMessage', noteSending);
+  intercept(Atomics, 'notify', noteSending);
+  for (const { prototype } of [binding('pipe_wrap').Pipe, binding('tcp_wrap').TCP])
+    for (const name of ['writeBuffer', 'writev', 'writeUtf8String', 'writeLatin1String'])
+      intercept(prototype, name, noteSending);
+  // A test runner gathers what is printed with timers and messages of its own, which are no work of the system's.
+  for (const name of ['log', 'info', 'debug', 'warn', 'error'])
+    intercept(console, name, (_, args, real, self) => unsimulated(() => real.apply(self, args)));
+});
+
+/** A real program or thread, or a pipe to a program. */
 interface Handle {
   hasRef(): unknown;
 }
 
+const lastingWork = new Set(['WORKER', 'PROCESSWRAP', 'PIPEWRAP']);
+
 export class RealWork {
-  /** What ends soon by itself: calls to the file system, cryptography, compression, and the work of native addons. */
-  readonly #requests = new Set<number | Promise<unknown>>();
-  /** They end soon too, but never call back if they are cleared. */
-  readonly #immediates = new Set<Handle>();
+  readonly #process: SimulatedProcess;
+  /** What ends soon by itself: calls to the file system, and the work of native addons. */
+  readonly #requests = new Set<number>();
   /** What may stay open for ever. */
   readonly #handles = new Set<Handle>();
   /** The handle of a thread does not show that it has exited, but calls back only then. */
   readonly #threads = new Map<number, Handle>();
-  readonly #hook = createHook({
+  readonly #beginnings = createHook({
     init: (id, type, _trigger, resource) => {
-      if (type !== 'TickObject') this.#note(id, type, resource);
+      if (type !== 'TickObject' && type !== 'Immediate' && type !== 'Timeout') this.#note(id, type, resource);
     },
+    trackPromises: false,
+  });
+  /** This slows every callback down, so it is on only once there is real work. */
+  readonly #endings = createHook({
     before: (id) => {
       this.#requests.delete(id);
       this.#threads.delete(id);
@@ -45,69 +67,73 @@ export class RealWork {
     trackPromises: false,
   });
 
-  /** V8 compiles WebAssembly without a resource, so these two functions must tell of it. */
-  readonly replacements = compilers.map(
-    ([name, compile]): Replacement => [
-      WebAssembly,
-      name,
-      (...args: unknown[]) => this.#follow(Reflect.apply(compile, WebAssembly, args)),
-    ],
-  );
+  constructor(process: SimulatedProcess) {
+    interceptSending();
+    this.#process = process;
+  }
 
-  /** Follows what this work begins, until `stopWatching`. */
-  watch<T>(work: () => T): T {
-    for (const earlier of [this.#requests, this.#immediates, this.#handles, this.#threads]) earlier.clear();
-    this.#hook.enable();
-    return owner.run(this, work);
+  /** Follows what begins from now on, until `stopWatching`. */
+  watch(): void {
+    for (const earlier of [this.#requests, this.#handles, this.#threads]) if (earlier.size > 0) earlier.clear();
+    sentAtMs.delete(this.#process);
+    this.#beginnings.enable();
   }
 
   stopWatching(): void {
-    this.#hook.disable();
+    this.#beginnings.disable();
+    this.#endings.disable();
   }
 
   /** Whether something is under way that will end soon, and can therefore be awaited although no call waits for it. */
   get hasRequests(): boolean {
-    return this.#requests.size > 0 || isAnyAlive(this.#immediates);
+    return this.#requests.size > 0;
   }
 
   get hasHandles(): boolean {
-    return isAnyAlive(this.#handles) || this.#threads.values().some((thread) => thread.hasRef());
+    if (this.#handles.size + this.#threads.size === 0) return false;
+    return [...this.#handles, ...this.#threads.values()].some((handle) => handle.hasRef() === true);
   }
 
   get isUnderWay(): boolean {
     return this.hasRequests || this.hasHandles;
   }
 
+  /** Whether a thread or program that was there before has just been sent something. Nobody can tell whether it will reply. */
+  get mayGetReply(): boolean {
+    const sentMs = sentAtMs.get(this.#process);
+    return sentMs !== undefined && realNow() < sentMs + REPLY_PATIENCE_MS;
+  }
+
   #note(id: number, type: string, resource: object): void {
     if (resource instanceof AsyncResource) return;
     if (isHandle(resource)) this.#noteHandle(id, type, resource);
-    else if (type === 'ZLIB') this.#beginsWith('write', id, resource);
-    else if (type.endsWith('REQUEST')) this.#beginsWith('run', id, resource);
-    else if (type.includes('REQ') || isOfAddon(type)) this.#requests.add(id);
+    else if (type.endsWith('REQUEST')) this.#noteJob(id, resource);
+    else if (type.includes('REQ') || isOfAddon(type)) this.#noteRequest(id);
   }
 
+  #noteRequest(id: number): void {
+    this.#requests.add(id);
+    this.#endings.enable();
+  }
+
+  /** The test runner and other scenarios make resources too. Waiting for their requests does no harm, but for their handles it would. */
   #noteHandle(id: number, type: string, handle: Handle): void {
-    if (owner.getStore() !== this) return;
+    if (currentProcess() !== this.#process || !lastingWork.has(type)) return;
     if (type === 'WORKER') this.#threads.set(id, handle);
-    else if (type === 'Immediate') this.#immediates.add(handle);
     else this.#handles.add(handle);
+    this.#endings.enable();
   }
 
-  /** Synchronous compression and cryptography make the same resources. The first uses another method, and the second answers at once. */
-  #beginsWith(method: string, id: number, resource: object): void {
-    const real: unknown = Reflect.get(resource, method);
+  /** This is for copies of the functions of `node:crypto` that are older than the simulator. The synchronous ones answer at once. */
+  #noteJob(id: number, resource: object): void {
+    const real: unknown = Reflect.get(resource, 'run');
     if (typeof real !== 'function') return;
-    Reflect.set(resource, method, (...args: unknown[]): unknown => {
+    Reflect.set(resource, 'run', (...args: unknown[]): unknown => {
       const result: unknown = Reflect.apply(real, resource, args);
       const hasAnswered = Array.isArray(result);
-      if (!hasAnswered) this.#requests.add(id);
+      if (!hasAnswered) this.#noteRequest(id);
       return result;
     });
-  }
-
-  #follow(work: Promise<unknown>): Promise<unknown> {
-    this.#requests.add(work);
-    return work.finally(() => this.#requests.delete(work));
   }
 }
 
@@ -118,13 +144,4 @@ function isHandle(resource: object): resource is Handle {
 /** An addon names its resources itself. */
 function isOfAddon(type: string): boolean {
   return !(type in asyncWrapProviders);
-}
-
-/** Whether one of them would keep the process alive. Timers that are over still have their reference, and are forgotten here. */
-function isAnyAlive(handles: Set<Handle>): boolean {
-  for (const handle of handles) {
-    if ('_destroyed' in handle && handle._destroyed === true) handles.delete(handle);
-    else if (handle.hasRef() === true) return true;
-  }
-  return false;
 }

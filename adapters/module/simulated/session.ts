@@ -5,9 +5,9 @@ import { type AsyncSession, type Happening, type Interleaving, NoAnswer, type Ob
 import { wholeOf } from '../../observing/parts.ts';
 import type { WireShown } from '../../stdio/wireTypes.ts';
 import { play } from './calls.ts';
-import { eventLoopTurn, SimulatedClock } from './clock.ts';
 import type { Patience } from './patience.ts';
-import { passChanges, passUntil } from './waits.ts';
+import { Runner } from './runner.ts';
+import { passChanges } from './waits.ts';
 
 interface Cluster {
   apply(command: Command, choices: readonly number[]): Outcome | Promise<Outcome>;
@@ -27,6 +27,14 @@ export interface Simulated {
 /** For the place of each wait that is to end before a change: when that change comes. */
 type Foresight = ReadonlyMap<number, number>;
 
+/** What is known of a scenario when it is opened. */
+export interface Opening {
+  readonly topology: Topology;
+  /** Those that will be applied. Without them none overlaps with another. */
+  readonly commands: readonly TimedCommand[];
+  readonly seed: number | undefined;
+}
+
 interface Step {
   readonly command: Command;
   readonly choices: readonly number[];
@@ -43,24 +51,19 @@ const done: Outcome = { kind: 'done' };
 /**
  * Opens a cluster. Nobody can tell that a change is about to come, so the scenario is first rehearsed up to each wait that is to end
  * before one. The run itself then goes the same way.
- *
- * @param commands those that will be applied. Without them none overlaps with another.
  */
-export async function openSimulated(
-  system: Simulated,
-  topology: Topology,
-  commands: readonly TimedCommand[] = [],
-): Promise<AsyncSession> {
+export async function openSimulated(system: Simulated, opening: Opening): Promise<AsyncSession> {
+  const { commands } = opening;
   const foresight = new Map<number, number>();
   for (const [place, command] of commands.entries()) {
     if ((timingOf(command).offsetMs ?? 0) >= 0) continue;
     const start = commands.slice(0, place + 1);
     const steps = start.map((each) => ({ command: each, choices: [] }));
-    const { changedMs: atMs } = await rehearse(system, topology, start, foresight, steps);
+    const { changedMs: atMs } = await rehearse(system, { ...opening, commands: start }, foresight, steps);
     if (atMs !== undefined) foresight.set(place, atMs);
   }
-  const session = await SimulatedSession.open(system, topology, commands, foresight);
-  return withPlacesOfHangs(session, (steps) => rehearse(system, topology, commands, foresight, steps));
+  const session = await SimulatedSession.open(system, opening, foresight);
+  return withPlacesOfHangs(session, (steps) => rehearse(system, opening, foresight, steps));
 }
 
 /** Where a command waits is followed only once its kind has hung. So the steps up to the first such hang are played again. */
@@ -90,25 +93,19 @@ function withPlacesOfHangs(
 /** Plays the first steps of these commands on a cluster of its own. What goes wrong on the way is left for the run itself to find. */
 async function rehearse(
   system: Simulated,
-  topology: Topology,
-  commands: readonly Command[],
+  opening: Opening,
   foresight: Foresight,
   steps: readonly Step[],
 ): Promise<Rehearsed> {
-  const listeners = process.listeners('unhandledRejection');
-  const ignore = (): void => undefined;
-  process.removeAllListeners('unhandledRejection').on('unhandledRejection', ignore);
   let session: SimulatedSession | undefined;
   try {
-    session = await SimulatedSession.open(system, topology, commands, foresight);
+    session = await SimulatedSession.open(system, opening, foresight);
     for (const { command, choices } of steps) await session.apply(command, choices);
     return { changedMs: session.changedMs };
   } catch (error) {
     return { error };
   } finally {
-    await session?.close().catch(ignore);
-    process.off('unhandledRejection', ignore);
-    for (const listener of listeners) process.on('unhandledRejection', listener);
+    await session?.close().catch(() => undefined);
   }
 }
 
@@ -117,7 +114,7 @@ class SimulatedSession implements AsyncSession {
   changedMs: number | undefined;
   readonly #system: Simulated;
   readonly #cluster: Cluster;
-  readonly #clock: SimulatedClock;
+  readonly #runner: Runner;
   readonly #commands: readonly TimedCommand[];
   readonly #foresight: Foresight;
   readonly #take: (shown: WireShown) => Observation;
@@ -130,24 +127,21 @@ class SimulatedSession implements AsyncSession {
   #parts: Observation[] | undefined;
   #seen: Observation | undefined;
 
-  static async open(system: Simulated, topology: Topology, commands: readonly Command[], foresight: Foresight) {
-    // Whatever else is due in this turn of the event loop must still see the real clock.
-    await eventLoopTurn();
-    const clock = new SimulatedClock();
-    const cluster = await clock.within(() => clock.answerOf(() => system.open(topology)));
-    return new SimulatedSession(system, cluster, clock, commands, foresight);
+  static async open(system: Simulated, { topology, commands, seed }: Opening, foresight: Foresight) {
+    const runner = new Runner(seed);
+    try {
+      const cluster = await runner.within(() => runner.answerOf(() => system.open(topology)));
+      return new SimulatedSession(system, cluster, runner, commands, foresight);
+    } catch (error) {
+      runner.end();
+      throw error;
+    }
   }
 
-  constructor(
-    system: Simulated,
-    cluster: Cluster,
-    clock: SimulatedClock,
-    commands: readonly Command[],
-    foresight: Foresight,
-  ) {
+  constructor(system: Simulated, cluster: Cluster, runner: Runner, commands: readonly Command[], foresight: Foresight) {
     this.#system = system;
     this.#cluster = cluster;
-    this.#clock = clock;
+    this.#runner = runner;
     this.#commands = commands;
     this.#foresight = foresight;
     this.#take = system.observer();
@@ -159,7 +153,7 @@ class SimulatedSession implements AsyncSession {
     const ahead = this.#ahead.shift();
     if (ahead !== undefined) return ahead;
     const isAimed = this.#commands[place - 1]?.timing?.change !== undefined;
-    return this.#clock.within(() =>
+    return this.#runner.within(() =>
       command.do === 'advance'
         ? this.#wait(command, place)
         : this.#play(this.#groupAt(place, command), choices, isAimed),
@@ -168,7 +162,7 @@ class SimulatedSession implements AsyncSession {
 
   async observe(): Promise<Observation> {
     if (this.#ahead.length > 0 && this.#seen !== undefined) return { ...unchanged(this.#seen), isOverlapped: true };
-    const seen = this.#take(await this.#clock.within(() => this.#look()));
+    const seen = this.#take(await this.#runner.within(() => this.#look()));
     const parts = this.#parts;
     const interleaving = this.#interleaving;
     this.#seen = seen;
@@ -183,11 +177,11 @@ class SimulatedSession implements AsyncSession {
   }
 
   async close(): Promise<void> {
-    const clock = this.#clock;
+    const runner = this.#runner;
     try {
-      await clock.within(() => clock.answerOf(() => this.#cluster.close?.()));
+      await runner.within(() => runner.answerOf(() => this.#cluster.close?.()));
     } finally {
-      clock.end();
+      runner.end();
     }
   }
 
@@ -200,9 +194,9 @@ class SimulatedSession implements AsyncSession {
   }
 
   async #look(): Promise<WireShown> {
-    const shown = this.#cluster.observe();
-    const rows = shown instanceof Promise ? await this.#clock.answerOf(() => shown) : shown;
-    return { ...rows, nowMs: this.#clock.nowMs };
+    const shown = this.#runner.call(() => this.#cluster.observe());
+    const rows = shown instanceof Promise ? await this.#runner.answerOf(() => shown) : shown;
+    return { ...rows, nowMs: this.#runner.nowMs };
   }
 
   async #play(commands: readonly TimedCommand[], choices: readonly number[], isAimed: boolean): Promise<Outcome> {
@@ -218,7 +212,7 @@ class SimulatedSession implements AsyncSession {
     const apply = (command: Command, nth: number) => this.#cluster.apply(command, nth === 0 ? choices : []);
     const { patience, outcomeOf: checked } = this.#system;
     const happenings: Happening[] = [];
-    const stage = { clock: this.#clock, patience, isAimed, happenings, apply, checked, hasChanged };
+    const stage = { runner: this.#runner, patience, isAimed, happenings, apply, checked, hasChanged };
     this.#unfinished = happenings;
     const [first = done, ...others] = await play(stage, commands);
     this.#unfinished = [];
@@ -228,16 +222,16 @@ class SimulatedSession implements AsyncSession {
   }
 
   async #wait(command: Advance, place: number): Promise<Outcome> {
-    const clock = this.#clock;
+    const runner = this.#runner;
     this.#interleaving = undefined;
     const { shuffle, change, offsetMs = 0 } = timingOf(command);
-    const startMs = clock.nowMs;
+    const startMs = runner.nowMs;
     const endMs = startMs + 1000 * command.seconds;
-    if (shuffle !== undefined) clock.shuffle(shuffle);
+    if (shuffle !== undefined) runner.timers.shuffle(shuffle);
     if (command.own !== undefined)
-      await clock.answerOf(() => this.#cluster.apply(timed({ ...command, seconds: 0 }, {}), []));
+      await runner.answerOf(() => this.#cluster.apply(timed({ ...command, seconds: 0 }, {}), []));
     if (change === undefined) {
-      await passUntil(clock, endMs);
+      await runner.passUntil(endMs);
       return done;
     }
     const parts: Observation[] = [];
@@ -245,9 +239,9 @@ class SimulatedSession implements AsyncSession {
     const foreseenMs = this.#foresight.get(place);
     const untilMs = foreseenMs === undefined ? endMs : Math.max(startMs, foreseenMs + offsetMs);
     const onChange = (shown: WireShown): void => void parts.push({ ...this.#take(shown), isInterim: true });
-    const hasCome = await passChanges(clock, () => this.#look(), { changes: change, untilMs }, onChange);
-    this.changedMs = hasCome ? clock.nowMs : undefined;
-    if (hasCome && offsetMs > 0) await passUntil(clock, clock.nowMs + offsetMs);
+    const hasCome = await passChanges(runner, () => this.#look(), { changes: change, untilMs }, onChange);
+    this.changedMs = hasCome ? runner.nowMs : undefined;
+    if (hasCome && offsetMs > 0) await runner.passUntil(runner.nowMs + offsetMs);
     return done;
   }
 }

@@ -1,11 +1,6 @@
 /** Lets time pass until a change that the system's own timers make, so that the next command meets their work halfway. */
 import type { WireShown, WireTask } from '../../stdio/wireTypes.ts';
-import type { SimulatedClock } from './clock.ts';
-
-/** Fires all timers up to that time. */
-export async function passUntil(clock: SimulatedClock, untilMs: number): Promise<void> {
-  while (await clock.pass(untilMs));
-}
+import type { Runner } from './runner.ts';
 
 /**
  * Fires timers until they have changed what the system shows so many times, or until that time.
@@ -14,14 +9,14 @@ export async function passUntil(clock: SimulatedClock, untilMs: number): Promise
  * @returns whether the last of those changes has come.
  */
 export async function passChanges(
-  clock: SimulatedClock,
+  runner: Runner,
   look: () => Promise<WireShown>,
   { changes, untilMs }: { readonly changes: number; readonly untilMs: number },
   onChange: (shown: WireShown) => void,
 ): Promise<boolean> {
   let gist = gistOf(await look());
   for (let left = changes; left > 0;) {
-    if (!(await clock.pass(untilMs))) return false;
+    if (!(await runner.passOne(untilMs))) return false;
     const shown = await look();
     const earlier = gist;
     gist = gistOf(shown);

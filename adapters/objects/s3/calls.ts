@@ -3,8 +3,8 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { LookupFunction } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
+import type * as S3 from '@aws-sdk/client-s3';
 import type { ObjectStoreError } from '../store.ts';
-import type * as S3 from './bundled.ts';
 import { failureOf, mayPass, slow } from './failures.ts';
 import type { S3StoreOptions } from './options.ts';
 
@@ -21,7 +21,7 @@ const MAX_PAUSE_MS = 2000;
 /** Loads the client only now, since most runs need none, and connects on demand. */
 export async function openConnection(options: S3StoreOptions): Promise<S3Connection> {
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= 'true';
-  const s3 = await import('./bundled.ts');
+  const s3 = await import('@aws-sdk/client-s3');
   const agentOptions = { keepAlive: true, maxSockets: 32, lookup };
   const client = new s3.S3Client({
     endpoint: options.endpoint,

@@ -1,7 +1,7 @@
 import type { Check, Incident } from '../../../adapters/adapter.ts';
 import { propertyOfCheck } from '../../../properties/incidents.ts';
 import type { Property } from '../../../properties/questions/index.ts';
-import type { Failure } from '../../search/index.ts';
+import type { Failure } from '../../search/finding.ts';
 
 /** Reports and lists of known deviations hold no longer kinds. */
 const KIND_LENGTH = 200;

@@ -85,6 +85,8 @@ export function tabletPlan(
     if (property.witness !== undefined) witnesses.push({ judge: property.witness(), property, say });
     if (property.form === 'step' && property.watcher !== undefined)
       both.all.add({ judge: property.watcher(), property, say }, property.only);
+    if (property.form === 'always' && property.watcher !== undefined)
+      seen.all.add({ judge: property.watcher(), property, say });
     if (property.form === 'outcome')
       lenient.add({ judge: property.judge, property, say }, kindsAllowingForTime(property));
     if (property.form === 'outcome') outcomes.add({ judge: property.judge, property, say }, property.on);

@@ -1,4 +1,5 @@
 import type { Capability, Observation } from '../../../adapters/adapter.ts';
+import { type Design, designOf } from '../../../model/design.ts';
 import type { Profile } from '../../../model/profile.ts';
 import type { Outcome, Topology } from '../../../model/scenario.ts';
 import type { TaskRow } from '../../../model/views/replication.ts';
@@ -10,10 +11,18 @@ export interface FixedScenario {
   readonly goals: readonly Goal[];
   /** The cluster that it asks for, unless the target has one of its own. */
   readonly topology: Topology;
+  /** Another cluster, where a declared design needs one. */
+  topologyFor?(profile: Profile): Topology | undefined;
+  /** Why a declared design never gets into its situations. */
+  whyImpossible?(profile: Profile): string | undefined;
+  /** That leaves no promise undecided. */
+  readonly isWaivedByDesign?: true;
   /** The commands that it takes on this target. */
   needs(setup: Setup): readonly Capability[];
   /** No certificate depends on it where it cannot run: on a target that lacks its commands, or on a running cluster. */
   readonly isAdditional?: true;
+  /** A stepped frontend does not get it, since its list of scenarios is fixed. */
+  readonly isOnlyForModels?: true;
   script(attempt: Attempt): Script;
 }
 
@@ -37,6 +46,8 @@ export interface AnsweredStep {
 export class Attempt {
   readonly setup: Setup;
   readonly profile: Profile;
+  readonly design: Design;
+  readonly topology: Topology;
   /** The names of the backends at the start. */
   readonly backends: readonly string[];
   readonly isRealTime: boolean;
@@ -48,10 +59,12 @@ export class Attempt {
   #step: AnsweredStep | undefined;
   #loads = 0;
 
-  constructor(setup: Setup, { backends }: Topology, isRetry: boolean) {
+  constructor(setup: Setup, topology: Topology, isRetry: boolean) {
     this.setup = setup;
     this.profile = setup.profile;
-    this.backends = backends.map(({ name }) => name);
+    this.design = designOf(setup.profile);
+    this.topology = topology;
+    this.backends = topology.backends.map(({ name }) => name);
     this.isRealTime = !setup.capabilities.has('virtualTime');
     this.isRetry = isRetry;
   }

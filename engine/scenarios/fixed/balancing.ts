@@ -12,29 +12,34 @@ import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts'
 import { STATISTICS_MS } from '../scripts/goals/script.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
+import { withoutTables } from './designs.ts';
 import { carryOut, ifSupported, waitFor } from './steps.ts';
 import { awaitBackends, awaitRepairs, create, idOf, isHealthy, start, stop, write } from './tabletSteps.ts';
 import { awaitTimeout, shortenTimeouts } from './timeouts.ts';
 
 const picked: Goal = {
+  id: 'balancing/picked',
   situation: 'moves are picked while the load statistics are uneven',
   decides: ['LB-10'],
   exposes: [bug('a move to the fuller backend', 'LB-10', 'moves-to-the-fuller-backend')],
 };
 
 const aimed: Goal = {
+  id: 'balancing/aimed',
   situation: 'a move shows its destination',
   decides: ['LB-14'],
   exposes: [],
 };
 
 const copying: Goal = {
+  id: 'balancing/copying',
   situation: 'a move is seen while it copies, and after it has ended',
   decides: ['LB-8'],
   exposes: [bug('a move that removes before it copies', 'LB-8', 'high-copy-removed-first')],
 };
 
 const nearlyAllHeld: Goal = {
+  id: 'balancing/nearlyAllHeld',
   situation: 'moves to a backend that already holds old and new tablets of their source',
   decides: ['LB-14'],
   exposes: [bug('a move onto a replica of the same tablet', 'LB-14', 'destination-already-holds-one')],
@@ -43,6 +48,7 @@ const nearlyAllHeld: Goal = {
 };
 
 const givenUp: Goal = {
+  id: 'balancing/givenUp',
   situation: 'a move hangs until it times out',
   decides: ['LB-8'],
   exposes: [],
@@ -51,10 +57,19 @@ const givenUp: Goal = {
 };
 
 const otherMedium: Goal = {
+  id: 'balancing/otherMedium',
   situation: 'moves are picked while the emptiest backend has another storage medium than the fullest',
   decides: ['LB-10'],
   exposes: [],
   // A system need not tell media apart.
+  isOptional: true,
+};
+
+const otherDisk: Goal = {
+  id: 'balancing/otherDisk',
+  situation: 'moves are picked among backends that each have disks of both storage media',
+  decides: ['LB-10'],
+  exposes: [],
   isOptional: true,
 };
 
@@ -226,6 +241,20 @@ function* mixedMedia(attempt: Attempt): Script {
   attempt.conclude(otherMedium, withinMedium());
 }
 
+/** Every backend has both media, so a move can go wrong by its choice of a disk alone. The last one has fewer replicas, and emptier disks. */
+function* bothMedia(attempt: Attempt): Script {
+  const absent = attempt.can('crashBackend', 'restartBackend') ? attempt.backends.slice(-1) : [];
+  yield* stop(attempt, ...absent);
+  // Small tables pile up on a system that begins each with the same backend. A system without media may refuse some.
+  for (const [nth, buckets] of [8, 8, 1, 1, 1, 1, 1, 1].entries())
+    yield createTable({ table: `t${nth + 1}`, replicationNum: 1, buckets, medium: nth % 2 === 0 ? 'SSD' : 'HDD' });
+  const withinMedium = attempt.watchChecks('LB-15');
+  yield* start(attempt, ...absent);
+  if (!(yield* awaitMove(attempt, () => hasMoveBegun(attempt)))) return;
+  yield* followMoves(attempt, () => undefined);
+  attempt.conclude(otherDisk, withinMedium());
+}
+
 /** The fixed scenarios of balancing. */
 export const balancingScenarios: readonly FixedScenario[] = [
   {
@@ -237,6 +266,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
       'advance',
       ...(addsBackend(setup) ? (['addBackend'] as const) : (['crashBackend', 'restartBackend'] as const)),
     ],
+    whyImpossible: withoutTables,
     script: (attempt) => (addsBackend(attempt.setup) ? furtherBackends(attempt) : balance(attempt, false)),
   },
   {
@@ -246,6 +276,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
     // Without `addBackend` the scenario above is this one.
     needs: () => ['createTable', 'advance', 'addBackend', 'crashBackend', 'restartBackend'],
     isAdditional: true,
+    whyImpossible: withoutTables,
     script: (attempt) => balance(attempt, false),
   },
   {
@@ -254,6 +285,7 @@ export const balancingScenarios: readonly FixedScenario[] = [
     topology: plainCluster(2),
     needs: () => ['createTable', 'advance', 'addBackend', 'stallClones'],
     isAdditional: true,
+    whyImpossible: withoutTables,
     script: hangingMove,
   },
   {
@@ -267,6 +299,23 @@ export const balancingScenarios: readonly FixedScenario[] = [
     },
     needs: () => ['createTable', 'advance', 'addBackend', 'virtualTime'],
     isAdditional: true,
+    whyImpossible: withoutTables,
     script: mixedMedia,
+  },
+  {
+    name: 'each backend has both storage media',
+    goals: [otherDisk],
+    topology: plainCluster(3, (nth) =>
+      (['HDD', 'SSD'] as const).map((medium) => ({
+        ...plainDisk,
+        medium,
+        usedBytes: nth < 2 ? plainDisk.totalBytes / 4 : 0,
+      })),
+    ),
+    needs: () => ['createTable', 'advance', 'virtualTime'],
+    isAdditional: true,
+    whyImpossible: withoutTables,
+    isOnlyForModels: true,
+    script: bothMedia,
   },
 ];

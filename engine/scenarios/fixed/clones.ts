@@ -1,11 +1,16 @@
-import { fault, noBalance, query, wait } from '../../../model/commands/script.ts';
+import type { TabletView } from '../../../adapters/adapter.ts';
+import { addBackend, fault, noBalance, query, wait } from '../../../model/commands/script.ts';
+import { designOf, mostLagging } from '../../../model/design.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
-import { Cluster, Tasks } from '../../../properties/questions/index.ts';
+import { majorityOf } from '../../../model/replication/decisions/quorum.ts';
+import { Cluster, Tablets, Tasks } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
-import { bug, type Goal, ObstacleError, type Script } from './definition.ts';
-import { ifSupported, waitFor } from './steps.ts';
+import { bug, type Goal, ObstacleError, type Script, type Setup } from './definition.ts';
+import { clusterForLagging, withoutLag } from './designs.ts';
+import { carryOut, ifSupported, waitFor } from './steps.ts';
 import {
   allTabletsOf,
+  awaitBackends,
   awaitHealth,
   awaitRepairs,
   checkedQuery,
@@ -21,6 +26,7 @@ import {
 } from './tabletSteps.ts';
 
 const caughtUp: Goal = {
+  id: 'clones/caughtUp',
   situation: 'replicas miss loads and are repaired',
   decides: ['CL-1', 'SC-24'],
   exposes: [
@@ -30,12 +36,14 @@ const caughtUp: Goal = {
 };
 
 const repairedRead: Goal = {
+  id: 'clones/repairedRead',
   situation: 'a query that only the repaired replicas can answer',
   decides: ['CL-1', 'SC-24'],
   exposes: [bug('a repair that leaves rows out', 'DU-1', 'gap-lost-with-restart')],
 };
 
 const replaced: Goal = {
+  id: 'clones/replaced',
   situation: 'replicas are lost while no backend is free, and are replaced once one is',
   decides: ['SC-11', 'SC-24'],
   exposes: [
@@ -46,6 +54,7 @@ const replaced: Goal = {
 };
 
 const interrupted: Goal = {
+  id: 'clones/interrupted',
   situation: 'a load and a crash while replicas are copied',
   decides: ['SC-24'],
   exposes: [],
@@ -66,6 +75,7 @@ function awaitCopies(attempt: Attempt, spare: string): Script {
 /** Reads `t1` from one backend alone, whatever versions the target claims for it. Gives the reason if that fails. */
 function* readOnlyFrom(attempt: Attempt, backend: string): Script<string | undefined> {
   const others = attempt.seen.backends.filter(({ name, alive }) => alive && name !== backend).map(({ name }) => name);
+  if (attempt.design.reads === 'quorum') return yield* readBesideLagging(attempt, backend, others);
   yield* stop(attempt, ...others);
   const obstacle = yield* checkedQuery(attempt, 't1', 'DU-1');
   // A clone may have brought its rows only into memory.
@@ -75,6 +85,30 @@ function* readOnlyFrom(attempt: Attempt, backend: string): Script<string | undef
     yield* checkedQuery(attempt, 't1', 'DU-1');
   }
   return obstacle;
+}
+
+/** Where a read needs a majority, the other replicas of that majority are made to lag, so that they cannot answer in its place. */
+function* readBesideLagging(attempt: Attempt, backend: string, others: readonly string[]): Script<string | undefined> {
+  const holders = others.filter((other) => holdsAll(attempt, other));
+  const replicas = Math.max(...tabletsOf(attempt).map((tablet) => tablet.replicas.length));
+  const voters = holders.slice(0, majorityOf(replicas) - 1);
+  yield* readReplicasOn(attempt, backend);
+  yield* stop(attempt, backend);
+  yield* start(attempt, backend);
+  yield* stop(attempt, ...voters);
+  yield* writeIfEnough(attempt);
+  yield* stop(attempt, ...holders.slice(voters.length));
+  yield* start(attempt, ...voters);
+  return yield* checkedQuery(attempt, 't1', 'DU-1');
+}
+
+/** Loads `t1`, unless the weakest quorum of the design needs more replicas than are complete. */
+function* writeIfEnough(attempt: Attempt): Script {
+  const hasQuorum = (tablet: TabletView): boolean => {
+    const sound = Tablets.completeRows(tablet).filter(({ Status }) => Status === 'OK');
+    return tablet.replicationNum - sound.length <= mostLagging(attempt.profile, tablet.replicationNum);
+  };
+  if (attempt.design.writeQuorums.includes('ONE') || allTabletsOf(attempt, 't1', hasQuorum)) yield* write(attempt);
 }
 
 /** The backend crashes, and misses two loads. */
@@ -107,12 +141,25 @@ export function* tableBesideSpare(
   attempt: Attempt,
   buckets = layout.buckets,
 ): Script<{ spare: string; holder: string }> {
+  if (attempt.design.groups === 'one') return yield* groupBesideSpare(attempt);
   const [spare = '', holder = ''] = attempt.backends.toReversed();
   yield* ifSupported(attempt, noBalance);
   yield* stop(attempt, spare);
   yield* create(attempt, { ...layout, buckets, replicationNum: attempt.backends.length - 1 });
   yield* write(attempt);
   return { spare, holder };
+}
+
+/** A single group has all backends that are there at the start, so the free one is added. */
+function* groupBesideSpare(attempt: Attempt): Script<{ spare: string; holder: string }> {
+  const spare = `b${attempt.backends.length + 1}`;
+  yield* create(attempt, layout);
+  yield* write(attempt);
+  yield* ifSupported(attempt, noBalance);
+  yield* carryOut(attempt, addBackend(spare));
+  yield* awaitBackends(attempt, [spare], 'alive');
+  yield* stop(attempt, spare);
+  return { spare, holder: attempt.backends.at(-1) ?? '' };
 }
 
 /** While the only free backend is down, every destination is a wrong one. */
@@ -124,7 +171,7 @@ function* replace(attempt: Attempt): Script {
   if (!isRealTime || isRetry) yield wait(profile.statisticsIntervalMs + 3 * profile.schedulerIntervalMs);
   const [whyUnchecked, excuse] = [attempt.watchChecks('SC-11'), attempt.watchExcuses('SC-11')];
   yield* stop(attempt, holder);
-  yield* write(attempt);
+  yield* writeIfEnough(attempt);
   yield* waitFor(() => false, startMs + profile.cloneDurationMs);
   if (excuse() !== undefined) throw new ObstacleError(excuse() ?? '');
   yield* start(attempt, spare);
@@ -183,7 +230,7 @@ function* loseSource(attempt: Attempt, destination: string, startMs: number): Sc
   if (source?.alive !== true) return;
   yield* stop(attempt, source.name);
   yield* start(attempt, source.name);
-  if (yield* awaitClone(attempt, destination)) yield* write(attempt);
+  if (yield* awaitClone(attempt, destination)) yield* writeIfEnough(attempt);
   yield* ifSupported(attempt, fault('stallClones', destination, false));
   yield* awaitCopies(attempt, destination);
   yield* readOnlyFrom(attempt, destination);
@@ -209,15 +256,28 @@ function* catchUpLosesSource(attempt: Attempt): Script {
 
 const needs = () => ['createTable', 'load', 'query', 'advance', 'crashBackend', 'restartBackend'] as const;
 
+function needsSpare({ profile }: Setup) {
+  return [...needs(), ...(designOf(profile).groups === 'one' ? (['addBackend'] as const) : [])];
+}
+
 /** The fixed scenarios of incremental and full clones. */
 export const cloneScenarios: readonly FixedScenario[] = [
-  { name: 'replicas catch up', goals: [caughtUp, repairedRead], topology: plainCluster(3), needs, script: catchUp },
-  { name: 'a backend is lost', goals: [replaced], topology: plainCluster(4), needs, script: replace },
+  {
+    name: 'replicas catch up',
+    goals: [caughtUp, repairedRead],
+    topology: plainCluster(3),
+    topologyFor: clusterForLagging(2),
+    whyImpossible: withoutLag,
+    isWaivedByDesign: true,
+    needs,
+    script: catchUp,
+  },
+  { name: 'a backend is lost', goals: [replaced], topology: plainCluster(4), needs: needsSpare, script: replace },
   {
     name: 'only one replica is left',
     goals: [replaced],
     topology: plainCluster(3),
-    needs,
+    needs: needsSpare,
     isAdditional: true,
     script: replace,
   },
@@ -225,7 +285,7 @@ export const cloneScenarios: readonly FixedScenario[] = [
     name: 'a full clone loses its source',
     goals: [interrupted],
     topology: plainCluster(4),
-    needs,
+    needs: needsSpare,
     isAdditional: true,
     script: fullCloneLosesSource,
   },
@@ -235,14 +295,16 @@ export const cloneScenarios: readonly FixedScenario[] = [
     topology: plainCluster(3),
     needs,
     isAdditional: true,
+    whyImpossible: withoutLag,
     script: catchUpLosesSource,
   },
   {
     name: 'repairs are disturbed',
     goals: [interrupted],
     topology: plainCluster(4),
-    needs,
+    needs: needsSpare,
     isAdditional: true,
+    whyImpossible: withoutLag,
     script: disturbedRepairs,
   },
 ];

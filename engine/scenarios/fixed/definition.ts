@@ -22,6 +22,8 @@ export function bug(name: string, property: string, ...mutants: ExposedBug['muta
 
 /** A situation that the answers of a target must show. */
 export interface Goal {
+  /** Code and stored runs know the goal by this. */
+  readonly id: string;
   readonly situation: string;
   /** The main promises that do not pass without it. */
   readonly decides: readonly string[];

@@ -1,15 +1,18 @@
-import { crash, fault, noBalance, wait } from '../../../model/commands/script.ts';
+import { crash, createTable, fault, noBalance, wait } from '../../../model/commands/script.ts';
+import { allQuorums, nearestQuorum, offersQuorum } from '../../../model/design.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Profile } from '../../../model/profile.ts';
-import { quorumSize, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
+import { majorityOf, quorumSize, type WriteQuorum } from '../../../model/replication/decisions/quorum.ts';
 import type { Command } from '../../../model/scenario.ts';
 import { hasFixedPrimary } from '../../../properties/questions/index.ts';
 import type { Attempt, FixedScenario } from './attempt.ts';
 import { bug, type Goal, type Script } from './definition.ts';
+import { withoutTables } from './designs.ts';
 import { answerText, carryOut, ifSupported } from './steps.ts';
 import { awaitBackends, checkedLoad, checkedQuery, create, newLoad, start, stop, write } from './tabletSteps.ts';
 
 const justEnough: Goal = {
+  id: 'quorum/justEnough',
   situation: 'a load with just enough living replicas',
   decides: ['WQ-3', 'WQ-12'],
   exposes: [
@@ -24,18 +27,21 @@ const justEnough: Goal = {
 };
 
 const oneTooFew: Goal = {
+  id: 'quorum/oneTooFew',
   situation: 'a load with one living replica too few',
   decides: ['WQ-3', 'WQ-6', 'WQ-13'],
   exposes: [bug('one acknowledgement too few', 'WQ-13', 'one-acknowledgement-short', 'quorums-swapped')],
 };
 
 const readAfterRefusal: Goal = {
+  id: 'quorum/readAfterRefusal',
   situation: 'a query after a refused load and the return of its replicas',
   decides: ['WQ-6'],
   exposes: [bug('a refused write that appears later', 'WQ-6', 'refused-load-appears-later')],
 };
 
 const readAfterOutage: Goal = {
+  id: 'quorum/readAfterOutage',
   situation: 'rows are written, all their holders crash and come back, and the rows are read',
   decides: ['DU-1'],
   exposes: [
@@ -45,6 +51,7 @@ const readAfterOutage: Goal = {
 };
 
 const failingWrite: Goal = {
+  id: 'quorum/failingWrite',
   situation: 'loads while living backends fail to write',
   decides: ['WQ-12', 'WQ-13'],
   exposes: [bug('one failing replica that fails the whole write', 'WQ-12', 'any-failure-fails-the-load')],
@@ -53,6 +60,7 @@ const failingWrite: Goal = {
 };
 
 const oneTabletShort: Goal = {
+  id: 'quorum/oneTabletShort',
   situation: 'a load of which only some tablets lack their quorum',
   decides: ['WQ-3', 'WQ-6', 'WQ-13'],
   exposes: [],
@@ -61,38 +69,52 @@ const oneTabletShort: Goal = {
 };
 
 const unnoticedCrash: Goal = {
+  id: 'quorum/unnoticedCrash',
   situation: 'loads right after a crash, and a query after the lagging replicas have come back together',
   decides: ['WQ-3', 'WQ-13', 'DU-1'],
   exposes: [],
 };
 
-const quorums: readonly (readonly [table: string, quorum: WriteQuorum])[] = [
-  ['t1', 'MAJORITY'],
-  ['t2', 'ONE'],
-  ['t3', 'ALL'],
-];
-const tables = quorums.map(([table]) => table);
+/** A table for each write quorum of the design. `t1` has the usual one. */
+function quorumsOf({ profile }: Attempt): readonly (readonly [table: string, quorum: WriteQuorum])[] {
+  const usual = nearestQuorum(profile, 'MAJORITY');
+  const others = [
+    ['t2', 'ONE'],
+    ['t3', 'ALL'],
+  ] as const;
+  return [['t1', usual], ...others.filter(([, quorum]) => quorum !== usual && offersQuorum(profile, quorum))];
+}
 
-/** A table of each write quorum, with rows on every backend. */
+function tablesOf(attempt: Attempt): readonly string[] {
+  return quorumsOf(attempt).map(([table]) => table);
+}
+
+function tableWith(attempt: Attempt, wanted: WriteQuorum): string | undefined {
+  return quorumsOf(attempt).find(([, quorum]) => quorum === wanted)?.[0];
+}
+
+/** A table of each write quorum, with rows on every backend. A quorum that the design lacks must be refused. */
 function* loadedTables(attempt: Attempt): Script {
-  for (const [table, writeQuorum] of quorums) {
+  for (const [table, writeQuorum] of quorumsOf(attempt)) {
     yield* create(attempt, { table, writeQuorum, ...(table === 't1' && { buckets: 2, partitions: ['p1', 'p2'] }) });
     yield* write(attempt, table);
   }
+  for (const writeQuorum of attempt.design.groups === 'tables' ? allQuorums : [])
+    if (!offersQuorum(attempt.profile, writeQuorum)) yield createTable({ table: 't4', writeQuorum });
 }
 
-function* readAll(): Script {
-  for (const table of tables) yield { do: 'query', table };
+function* readAll(attempt: Attempt): Script {
+  for (const table of tablesOf(attempt)) yield { do: 'query', table };
 }
 
 /** Loads each table whose quorum so many backends meet, or miss by one. */
 function* loadAroundQuorums(attempt: Attempt, writing: number, enough: Goal, tooFew: Goal): Script {
-  for (const [table, quorum] of quorums) {
+  for (const [table, quorum] of quorumsOf(attempt)) {
     const spare = writing - quorumSize(attempt.backends.length, quorum);
     if (spare >= 0) attempt.conclude(enough, yield* checkedLoad(attempt, table, 'loaded', 'WQ-3', 'WQ-12'));
     if (spare === -1) attempt.conclude(tooFew, yield* checkedLoad(attempt, table, 'refused', 'WQ-6', 'WQ-13'));
   }
-  yield* readAll();
+  yield* readAll(attempt);
 }
 
 /** Crashes the first of these backends that the target lets crash. */
@@ -116,10 +138,11 @@ function* crashInTurn(attempt: Attempt, order: readonly string[]): Script<readon
     if (backend === undefined) return down;
     down.push(backend);
     yield* awaitBackends(attempt, [backend], 'dead');
-    if (down.length < order.length)
+    // If every table has the quorum ONE, only the last crash leaves too few.
+    if (down.length < order.length || attempt.design.writeQuorums.every((quorum) => quorum === 'ONE'))
       yield* loadAroundQuorums(attempt, order.length - down.length, justEnough, oneTooFew);
   }
-  yield newLoad(attempt, 't2');
+  yield newLoad(attempt, tableWith(attempt, 'ONE') ?? 't1');
   return down;
 }
 
@@ -129,12 +152,13 @@ function repairRound({ checkerIntervalMs, schedulerIntervalMs, cloneDurationMs }
 
 /** Refused rows may surface with a repair or with the next load, and a repair may copy in the wrong direction. */
 function* readAfterRecovery(attempt: Attempt): Script {
-  yield* readAll();
+  yield* readAll(attempt);
   yield repairRound(attempt.profile);
   // The table that needs all replicas has none that lags, so it must take a load even if nothing is ever repaired.
-  attempt.conclude(justEnough, yield* checkedLoad(attempt, 't3', 'loaded', 'WQ-3', 'WQ-12'));
-  for (const table of ['t1', 't2']) yield newLoad(attempt, table);
-  for (const table of tables) {
+  const whole = tableWith(attempt, 'ALL');
+  if (whole !== undefined) attempt.conclude(justEnough, yield* checkedLoad(attempt, whole, 'loaded', 'WQ-3', 'WQ-12'));
+  for (const table of tablesOf(attempt).filter((each) => each !== whole)) yield newLoad(attempt, table);
+  for (const table of tablesOf(attempt)) {
     const obstacle = yield* checkedQuery(attempt, table, 'DU-1', 'WQ-6');
     attempt.conclude(readAfterRefusal, obstacle);
     attempt.conclude(readAfterOutage, attempt.outcome.kind === 'answered' ? undefined : obstacle);
@@ -143,20 +167,22 @@ function* readAfterRecovery(attempt: Attempt): Script {
 
 /**
  * The backend that has missed most comes back first and alone: it can neither hide behind the others nor copy from them. Then the one that
- * has met all refused loads must answer alone.
+ * has met all refused loads must answer alone, or with as few others as a read needs.
  */
 function* restartInTurn(attempt: Attempt, [first, ...others]: readonly string[]): Script {
   if (first === undefined) return;
   yield* start(attempt, first);
-  yield* readAll();
+  yield* readAll(attempt);
   yield wait(1000);
-  yield* readAll();
+  yield* readAll(attempt);
   yield* start(attempt, ...others.slice(-1));
-  yield* readAll();
-  yield* stop(attempt, first);
+  yield* readAll(attempt);
+  const needsMajority = attempt.design.reads === 'quorum';
+  const voters = needsMajority ? others.slice(0, majorityOf(attempt.backends.length) - 2) : [];
+  yield* needsMajority ? start(attempt, ...voters) : stop(attempt, first);
   attempt.conclude(readAfterRefusal, yield* checkedQuery(attempt, 't1', 'DU-1', 'WQ-6'));
-  yield* readAll();
-  yield* start(attempt, first, ...others.slice(0, -1));
+  yield* readAll(attempt);
+  yield* start(attempt, ...(needsMajority ? [] : [first]), ...others.slice(voters.length, -1));
 }
 
 function* outage(attempt: Attempt, order: readonly string[]): Script {
@@ -174,8 +200,8 @@ function* failingWrites(attempt: Attempt): Script {
     yield* loadAroundQuorums(attempt, backends.length - nth - 1, failingWrite, failingWrite);
   }
   yield* carryOut(attempt, ...backends.slice(1).map((backend) => fault('failWrites', backend, false)));
-  for (const table of tables) yield newLoad(attempt, table);
-  yield* readAll();
+  for (const table of tablesOf(attempt)) yield newLoad(attempt, table);
+  yield* readAll(attempt);
 }
 
 /** Tablets with one replica each lie on different backends, and nothing can repair them. */
@@ -199,7 +225,7 @@ function* suddenCrashes(attempt: Attempt): Script {
   const [first = '', second = '', survivor = ''] = hasFixedPrimary(profile) ? backends.toReversed() : backends;
   yield* loadedTables(attempt);
   const down: string[] = [];
-  for (const short of ['t3', 't1']) {
+  for (const short of [tableWith(attempt, 'ALL') ?? 't1', 't1']) {
     const backend = yield* crashNext(
       attempt,
       [first, second, survivor].filter((each) => !down.includes(each)),
@@ -208,12 +234,13 @@ function* suddenCrashes(attempt: Attempt): Script {
     yield newLoad(attempt, short);
   }
   yield* awaitBackends(attempt, down, 'dead');
-  yield* write(attempt, 't2');
+  const lenient = tableWith(attempt, 'ONE');
+  if (lenient !== undefined) yield* write(attempt, lenient);
   yield* start(attempt, ...down);
   yield repairRound(profile);
-  for (const table of tables) attempt.conclude(unnoticedCrash, yield* checkedQuery(attempt, table, 'DU-1'));
+  for (const table of tablesOf(attempt)) attempt.conclude(unnoticedCrash, yield* checkedQuery(attempt, table, 'DU-1'));
   yield crash(survivor);
-  yield* readAll();
+  yield* readAll(attempt);
 }
 
 const basics = ['createTable', 'load', 'query', 'advance'] as const;
@@ -259,6 +286,7 @@ export const quorumScenarios: readonly FixedScenario[] = [
     topology: plainCluster(3),
     needs: withCrashes,
     isAdditional: true,
+    whyImpossible: withoutTables,
     script: scatteredTablets,
   },
 ];

@@ -9,6 +9,7 @@ import { bug, type Goal, ObstacleError, type Script, type Setup } from './defini
 import { carryOut, expectTimeFor, ifSupported, waitFor, waitUntil } from './steps.ts';
 
 const succession: Goal = {
+  id: 'retention/succession',
   situation: 'three snapshots in a row, after each of which the older ones are gone',
   decides: ['SN-1', 'SN-2', 'SN-4', 'SN-5'],
   exposes: [
@@ -19,18 +20,21 @@ const succession: Goal = {
 };
 
 const failedUpload: Goal = {
+  id: 'retention/failedUpload',
   situation: 'an upload fails after the job could have deleted the old snapshot',
   decides: ['SN-2'],
   exposes: [bug('the old snapshot deleted before the upload', 'SN-2', 'old-deleted-before-upload')],
 };
 
 const recovery: Goal = {
+  id: 'retention/recovery',
   situation: 'a snapshot after a failed job',
   decides: ['SN-1'],
   exposes: [bug('no snapshot after a failed job', 'SN-1', 'scheduler-dies-with-a-failed-job')],
 };
 
 const failedDeletion: Goal = {
+  id: 'retention/failedDeletion',
   situation: 'the deletion of an old snapshot fails twice',
   decides: ['SN-4', 'SN-5'],
   exposes: [],
@@ -74,8 +78,9 @@ function hasEnded(job: Job): boolean {
   return !Jobs.isUnfinished(job);
 }
 
-/** Waits for the next snapshot, and until the bucket holds none of those before it. */
+/** Waits for the next snapshot, and until the bucket holds only as many as the design keeps. */
 function* nextSnapshot(attempt: Attempt): Script {
+  const { keep } = attempt.design;
   const older = new Set(
     viewOf(attempt)
       .jobs.filter(Jobs.hasFinished)
@@ -87,9 +92,13 @@ function* nextSnapshot(attempt: Attempt): Script {
     const kept = new Set(
       bucket.folders.map(({ name }) => name).filter((name) => finished.has(name) || older.has(name)),
     );
-    return kept.size === 1;
+    return kept.size === Math.min(keep, Math.max(1, finished.size));
   };
-  yield* waitUntil('the bucket holds exactly one snapshot', isAlone, limitMs(attempt));
+  yield* waitUntil(
+    `the bucket holds ${keep === 1 ? 'exactly one snapshot' : `the newest ${keep} snapshots`}`,
+    isAlone,
+    limitMs(attempt),
+  );
 }
 
 function* firstSnapshot(attempt: Attempt): Script {
@@ -98,6 +107,8 @@ function* firstSnapshot(attempt: Attempt): Script {
   yield* carryOut(attempt, snapshotsOn);
   expectTimeFor(attempt, 'each snapshot', viewOf(attempt).intervalMs, 'automated_cluster_snapshot_interval_seconds');
   if (!viewOf(attempt).jobs.some(Jobs.hasFinished)) yield* nextSnapshot(attempt);
+  // Nothing is deleted before the design has all the snapshots that it keeps.
+  for (let count = 1; count < attempt.design.keep; count += 1) yield* nextSnapshot(attempt);
 }
 
 function* successiveSnapshots(attempt: Attempt): Script {

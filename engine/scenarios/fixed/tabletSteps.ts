@@ -5,6 +5,7 @@ import { crash, createTable, load } from '../../../model/commands/script.ts';
 import { type Profile, profiles } from '../../../model/profile.ts';
 import type { Command, CreateTable, Outcome } from '../../../model/scenario.ts';
 import { Cluster, Limits, settleMs, Tablets, Tasks } from '../../../properties/questions/index.ts';
+import { offeredTable } from '../walking/design.ts';
 import type { Attempt } from './attempt.ts';
 import { ObstacleError, type Script } from './definition.ts';
 import { answerText, carryOut, expectTimeFor, waitFor, waitUntil } from './steps.ts';
@@ -58,10 +59,12 @@ export function* write(attempt: Attempt, table = 't1'): Script {
 
 /** Creates a table, by default `t1` with a replica on every backend, and waits until the target shows that. */
 export function* create(attempt: Attempt, differences: Partial<CreateTable>): Script {
-  const { table = 't1', replicationNum = attempt.backends.length } = differences;
+  const wanted = createTable({ replicationNum: attempt.backends.length, ...differences });
+  const command = offeredTable(attempt.profile, wanted, attempt.topology);
+  const { table, replicationNum } = command;
   // A backend may be shown as alive before it has reported its disks.
-  const obstacle = yield* untilChecked(attempt, () => createTable({ ...differences, replicationNum }), 'done', []);
-  if (obstacle !== undefined) throw new ObstacleError(obstacle);
+  const obstacle = yield* untilChecked(attempt, () => command, 'done', []);
+  if (obstacle !== undefined) throw new ObstacleError(obstacle + designRemedy(attempt, command));
   const isThere = (): boolean =>
     allTabletsOf(
       attempt,
@@ -69,6 +72,18 @@ export function* create(attempt: Attempt, differences: Partial<CreateTable>): Sc
       ({ replicas }) => replicas.filter(({ Status }) => Status === 'OK').length >= replicationNum,
     );
   yield* waitUntil(`each tablet of ${table} has ${replicationNum} replicas that are OK`, isThere, Limits.startMs({}));
+}
+
+/** A system may refuse a table that its design lacks, if it says so beforehand. */
+function designRemedy(
+  { setup, outcome }: Attempt,
+  { writeQuorum = 'MAJORITY', partitions, buckets }: CreateTable,
+): string {
+  if (setup.topology !== undefined || outcome.kind !== 'refused') return '';
+  if (writeQuorum !== 'MAJORITY')
+    return `. A system without the write quorum ${writeQuorum} declares \`writeQuorums\` in its \`design\``;
+  const isSplit = partitions.length * buckets > 1;
+  return `. A system with fewer write quorums declares \`writeQuorums\` in its \`design\`${isSplit ? ', and one without tables `groups`' : ''}`;
 }
 
 /** The tablets of a table, as they were seen last. */

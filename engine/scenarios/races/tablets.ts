@@ -2,6 +2,7 @@
  * Short scenarios about races on replicated tablets. Each sets some work of the system going, meets it with a few commands at once, and
  * then reads what has come of that.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { carriesOut } from '../../../adapters/adapter.ts';
 import {
@@ -17,10 +18,12 @@ import {
   replicate,
   wait,
 } from '../../../model/commands/script.ts';
+import { designOf } from '../../../model/design.ts';
 import { plainCluster } from '../../../model/plainCluster.ts';
 import type { Command, CreateTable, Topology } from '../../../model/scenario.ts';
 import { settleMs } from '../../../properties/questions/index.ts';
 import { oneByWeight, oneIn, oneOf, type Random, shuffled } from '../random.ts';
+import { offeredTable, suitsGroup } from '../walking/design.ts';
 import type { PlanOptions } from '../walking/plan.ts';
 import { type Ends, type Moment, type Race, type SeenStep, type Series, Sight } from './scouting.ts';
 import { drawShuffle, together, untilChange, watching } from './timing.ts';
@@ -88,7 +91,13 @@ class Draft {
 
   static begun(options: PlanOptions, random: Random, work: Work): Draft {
     const topology = plainCluster(work === 'replacing' ? 4 + random.below(2) : oneOf(random, [3, 3, 4]));
-    const draft = new Draft(options, random, work, topology, drawTable(random, work));
+    const draft = new Draft(
+      options,
+      random,
+      work,
+      topology,
+      offeredTable(options.profile, drawTable(random, work), topology),
+    );
     draft.#begin();
     return draft;
   }
@@ -123,7 +132,8 @@ class Draft {
   /** Makes the table, and the trouble that sets the work going. */
   #begin(): void {
     const random = this.#random;
-    if (this.#work === 'none' && oneIn(random, 12))
+    if (this.#isGroup) this.#commands.push(this.#table);
+    else if (this.#work === 'none' && oneIn(random, 12))
       this.#add(...together(random, [this.#table, ...(oneIn(random, 2) ? [this.#table] : this.#drawn(1))]));
     else this.#add(this.#table);
     if (this.#work === 'moving' || oneIn(random, 2)) this.#add(this.#load());
@@ -226,7 +236,11 @@ class Draft {
   }
 
   #isAble(command: Command): boolean {
-    return carriesOut(this.#options, command);
+    return carriesOut(this.#options, command) && (!this.#isGroup || suitsGroup(command));
+  }
+
+  get #isGroup(): boolean {
+    return designOf(this.#options.profile).groups === 'one';
   }
 
   #add(...commands: readonly Command[]): void {

@@ -6,6 +6,7 @@ import { dense } from './dense.ts';
 import { lagByStalling } from './draws/rush.ts';
 import { showBalanceGenerator } from './draws/statements.ts';
 import { emphases, type TabletSuite, withShows } from './emphasis.ts';
+import { drawDesignOpening } from './openings/designs.ts';
 import { drawEpisode } from './openings/episodes.ts';
 import { inRealTime, onCluster } from './realTime.ts';
 
@@ -40,15 +41,14 @@ function withBalanceViews(emphasis: Emphasis): Emphasis {
 }
 
 /** Where time costs nothing, scenarios also play rare events, and show their states to the properties of statements. */
-function inVirtualTime(
-  suite: TabletSuite,
-  { profile, capabilities, topology, suite: judged, isDense, drawsDenseCommands }: PlanOptions,
-): Emphasis {
+function inVirtualTime(suite: TabletSuite, options: PlanOptions): Emphasis {
+  const { profile, capabilities, topology, suite: judged, isDense, drawsDenseCommands } = options;
   const isShown = suite !== 'operations' && judged?.split(',').includes('operations') === true;
   const own = isDense === true ? dense(emphases[suite], drawsDenseCommands === true) : emphases[suite];
   const emphasis = isShown ? withShows(own) : own;
   if (topology !== undefined) return emphasis;
   const start = (random: Random): Start =>
+    drawDesignOpening(options, random) ??
     (oneIn(random, EPISODE_ONE_IN) ? drawEpisode(suite, profile, capabilities, random, isDense) : undefined) ??
     emphasis.start(random);
   return { ...emphasis, start };

@@ -1,4 +1,5 @@
 import { plainCluster } from '../../../model/plainCluster.ts';
+import type { Profile } from '../../../model/profile.ts';
 import type { DiskSpec, Medium, Topology } from '../../../model/scenario.ts';
 import { oneIn, oneOf, type Random } from '../random.ts';
 
@@ -60,4 +61,37 @@ const shares: readonly number[] = [0.1, 0.3, 0.6, 0.8, 0.95];
 
 function filled(disk: DiskSpec, share: number): DiskSpec {
   return { ...disk, usedBytes: Math.round(disk.totalBytes * share) };
+}
+
+/** The same backends, each with disks of its own: up to three, of either medium, of unequal sizes, and some at a bound of the load score. */
+export function withVariedDisks({ backends }: Topology, profile: Profile, random: Random): Topology {
+  const bounds = boundsOf(profile);
+  // With every backend near one share, a hair decides which of them counts as HIGH or LOW.
+  const usual = oneIn(random, 3) ? oneOf(random, bounds) : 0;
+  const spread = [1, 1, 1 - profile.loadScoreThreshold, 1 + profile.loadScoreThreshold];
+  const diskOf = (medium: Medium): DiskSpec => {
+    const share = oneIn(random, 5) ? oneOf(random, bounds) : usual * oneOf(random, spread);
+    const disk = { medium, totalBytes: terabyte * oneOf(random, [0.25, 0.5, 1, 1, 2, 4]) };
+    return share === 0 ? disk : filled(disk, Math.min(1, share + oneOf(random, [-HAIR, 0, HAIR])));
+  };
+  return { backends: backends.map(({ name }) => ({ name, disks: oneOf(random, mixedMedia).map(diskOf) })) };
+}
+
+/** A part of a disk by which it lies beside a bound. */
+const HAIR = 0.001;
+
+const mixedMedia: readonly (readonly Medium[])[] = [
+  ['HDD', 'SSD'],
+  ['HDD', 'SSD'],
+  ['SSD', 'HDD'],
+  ['SSD', 'HDD'],
+  ['HDD', 'HDD', 'SSD'],
+  ['SSD', 'SSD', 'HDD'],
+  ['HDD'],
+  ['SSD'],
+];
+
+/** The used parts of a disk from which its use counts more than its replicas, at which nothing else counts, and at which it takes no more. */
+function boundsOf({ diskSafeThreshold, capacityHighWater, diskLimit }: Profile): readonly number[] {
+  return [0.5, diskSafeThreshold, capacityHighWater, capacityHighWater, diskLimit.share];
 }

@@ -1,8 +1,12 @@
 import { carriesOut } from '../../../adapters/adapter.ts';
+import { designOf } from '../../../model/design.ts';
 import type { Recall, RecordedStep } from '../../../model/recall.ts';
+import { groupTable } from '../../../model/replicaGroup.ts';
 import type { Command, Scenario } from '../../../model/scenario.ts';
 import { skewed } from '../edits.ts';
 import type { Random } from '../random.ts';
+import { suitsGroup, withOfferedQuorum } from './design.ts';
+import { type CommandGenerator, just } from './generators.ts';
 import { drawCommand, type Plan, type PlanOptions } from './plan.ts';
 
 /** A walk ends when the target would have refused so many of its commands. */
@@ -48,11 +52,12 @@ export function follow<State, Result extends { readonly state: State }>(
   const steps: RecordedStep<Result>[] = [];
   // At once, so that the states of the run before are garbage while this one is drawn.
   runs.remember(plan.topology, { profile: options.profile, start, steps });
+  const isGroup = designOf(options.profile).groups === 'one' && plan.topology.sharedData === undefined;
   const course = {
     state: start,
     commands,
     take: (command: Command): void => {
-      if (!carriesOut(options, command)) return;
+      if (!carriesOut(options, command) || (isGroup && commands.length > 0 && !suitsGroup(command))) return;
       const taken: number[] = [];
       const result = step(course.state, command, (count) => recorded(taken, random.below(count)));
       if (isImpossible?.(command, course.state, result.state)) return;
@@ -62,18 +67,30 @@ export function follow<State, Result extends { readonly state: State }>(
       steps.push({ command, choices: taken, result });
     },
   };
-  let rest = plan;
+  let rest = isGroup ? aboutGroup(plan) : plan;
   for (let refused = 0; commands.length < plan.length && refused < MOST_REFUSED && !isOver(course.state);) {
     const at = commands.length;
-    const command = drawCommand(rest, course.state, random, at + 1);
-    if (command === undefined) break;
-    course.take(options.isSkewed === true ? skewed(command) : command);
+    const drawn = drawCommand(rest, course.state, random, at + 1);
+    if (drawn === undefined) break;
+    // An opening needs its tables. Later commands also ask for quorums that the design lacks, which must be refused.
+    const command = at < rest.opening.length ? withOfferedQuorum(options.profile, drawn) : drawn;
+    course.take(options.isSkewed === true && !isGroup ? skewed(command) : command);
     if (commands.length > at) continue;
     refused += 1;
     rest = { ...rest, opening: rest.opening.filter((_, nth) => nth !== at) };
   }
   if (plan.settles) settle(course);
   return { topology: plan.topology, commands, choices };
+}
+
+/** A single replica group is there from the first command on, and no other table ever is. */
+function aboutGroup<State>(plan: Plan<State>): Plan<State> {
+  const keepsTables = ({ kind }: CommandGenerator<State>): boolean => kind !== 'createTable' && kind !== 'dropTable';
+  return {
+    ...plan,
+    opening: [just(groupTable(plan.topology)), ...plan.opening.filter(keepsTables)],
+    generators: plan.generators.filter(keepsTables),
+  };
 }
 
 function recorded(choices: number[], choice: number): number {

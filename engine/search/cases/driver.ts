@@ -185,19 +185,26 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     const start = this.#startOf(finding);
     if (start === undefined) return finding;
     let best = finding;
+    const failureOf = async (tried: CaseFinding<Case, F>): Promise<F | undefined> => {
+      const failure = await this.#failureOn(target, tried, how);
+      if (failure === undefined || isLesser(failure, tried.failure)) return undefined;
+      return options.baseline && (await this.#failureOn(options.baseline, tried, how)) ? undefined : failure;
+    };
     const { executions } = await shrink(start, {
       arbitrary: target.arbitrary,
       executions: how.executions,
       isDone: how.isOver,
-      attempt: async ([candidate]) => {
-        const tried = { ...best, scenario: candidate.value };
-        const failure = await this.#failureOn(target, tried, how);
-        if (failure === undefined || isLesser(failure, best.failure)) return { executions: 1 };
-        if (options.baseline && (await this.#failureOn(options.baseline, tried, how))) return { executions: 1 };
+      atOnce: target.isSimulated ? (target.lanes ?? 1) : 1,
+      attempt: async (candidates) => {
+        const failures = await Promise.all(candidates.map(({ value }) => failureOf({ ...best, scenario: value })));
+        const nth = failures.findIndex((each) => each !== undefined);
+        const [candidate, failure] = [candidates[nth], failures[nth]];
+        if (candidate === undefined || failure === undefined) return { executions: candidates.length };
         const scenario = target.cut?.(candidate.value, failure) ?? candidate.value;
         best = { ...best, failure, scenario, ...(best.replay && { replay: 'not finished' }) };
         this.#keep(best, 'shrink');
-        return { executions: 1, better: candidate };
+        // The later candidates do not count, so that the result is the same for any number of lanes.
+        return { executions: nth + 1, better: target.isSimulated ? withoutContext(scenario) : candidate };
       },
     });
     return { ...best, shrinkExecutions: executions };
@@ -224,7 +231,7 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
     return target.batch?.repeat(finding, how) ?? repeat(failsAgain, { ...how, runs, untilFailure: true });
   }
 
-  /** The other failures of the run count too, unless it is the baseline's. */
+  /** The other failures of the run count too, unless it is the baseline's. A slighter harm there excuses no graver one. */
   async #failureOn(
     target: CaseTarget<Case, Run, F>,
     { scenario, failure }: Finding<Case, F>,
@@ -235,7 +242,9 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
         ? this.#oracle.checkRerun(scenario, await this.#runOnTarget(scenario, how), failure, how.isOver())
         : target.check(scenario, await target.run(scenario, how));
     this.#context.options.onProgress?.(this.#context.result, how.purpose);
-    return failures.find((each) => isSameKind(each, failure));
+    const isOfBaseline = target !== this.#context.target;
+    const isSlighter = (each: F): boolean => isLesser(each, failure) || leavesMore(each, failure);
+    return failures.find((each) => isSameKind(each, failure) && !(isOfBaseline && isSlighter(each)));
   }
 
   #runOnTarget(scenario: Case, how: RunOptions, source?: CaseSource): Promise<Run> {
@@ -272,6 +281,10 @@ export class CaseDriver<Case, Run, F extends CaseFailure>
 /** A smaller case must not trade the harm of a finding for a slighter one. Among failures with a cause, precedence also ranks other things. */
 function isLesser(failure: CaseFailure, kept: CaseFailure): boolean {
   return failure.cause === undefined && (failure.precedence ?? 0) > (kept.precedence ?? 0);
+}
+
+function leavesMore({ extent }: CaseFailure, other: CaseFailure): boolean {
+  return extent === 'some' && other.extent !== undefined && other.extent !== 'some';
 }
 
 function reproduced<Found extends CaseFinding>(finding: Found, repetition: Repetition): Found {

@@ -1,5 +1,7 @@
 /** What a certificate states: only what happened in its scenarios, and what they were meant to show but did not. */
+
 import { distinctBy } from '../../../model/util/lists.ts';
+import type { Standing } from '../evidence/records.ts';
 import type { CaseGoalResult, CaseResult } from './result.ts';
 import type { Evidence } from './summary.ts';
 
@@ -31,20 +33,24 @@ export function factsOf({ summaries = [], goals }: CaseResult): readonly Claim[]
   });
   if (stated.length > 0) return stated;
   const reached = goals.filter(({ obstacle }) => obstacle === undefined);
-  return distinctBy(reached, ({ situation }) => situation).map(({ situation, evidence }) => ({
+  return distinctBy(reached, ({ situationId }) => situationId).map(({ situation, evidence }) => ({
     bug: situation,
     evidence: evidence ? [evidence] : [],
   }));
 }
 
-/** @param passed the ids of the properties that pass. The verdict on any other property already says what it lacks. */
+/** Only properties that pass are of interest. The verdict on any other already says what it lacks. */
 export function unseenIn(
   { goals, findings, evidence = [] }: CaseResult,
-  passed: readonly string[],
+  properties: readonly (Standing & { readonly id: string })[],
 ): readonly UnprovenClaim[] {
-  const isShown = (wanted: string): boolean => evidence.some(({ situation }) => situation === wanted);
-  const missingFor = ({ obstacle, situation, proof = [] }: CaseGoalResult): readonly string[] =>
-    obstacle === undefined ? proof.filter((each) => !isShown(each)) : [situation];
+  const passed = properties.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
+  const isShown = (id: string | undefined): boolean => evidence.some(({ situationId }) => situationId === id);
+  const missingFor = (goal: CaseGoalResult): readonly { id: string | undefined; text: string }[] => {
+    const { obstacle, situation, situationId, proof = [], proofIds = [] } = goal;
+    if (obstacle !== undefined) return [{ id: situationId, text: situation }];
+    return proof.map((text, nth) => ({ id: proofIds[nth], text })).filter(({ id }) => !isShown(id));
+  };
   // A note tells itself what its scenario has shown.
   const noted = findings.flatMap(({ status, failure }) => (status === 'note' ? failure.property : []));
   const unseen = goals
@@ -57,5 +63,6 @@ export function unseenIn(
       obstacle: goal.obstacleId === 'not-brought-about' ? undefined : goal.obstacle,
     }))
     .filter(({ missing }) => missing.length > 0);
-  return distinctBy(unseen, ({ caseId, missing }) => [caseId, ...missing].join());
+  const distinct = distinctBy(unseen, ({ caseId, missing }) => [caseId, ...missing.map(({ id }) => id)].join());
+  return distinct.map((claim) => ({ ...claim, missing: claim.missing.map(({ text }) => text) }));
 }

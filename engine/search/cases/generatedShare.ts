@@ -2,14 +2,16 @@
 
 /** Counts the time of all lanes from its construction on. */
 export class GeneratedShare {
+  private readonly wanted: number;
+  private readonly lanes: number;
   readonly #beganMs = performance.now();
   #spentMs = 0;
 
-  /** @param wanted from 0 to less than 1. */
-  constructor(
-    private readonly wanted: number,
-    private readonly lanes: number,
-  ) {}
+  /** @param wanted from 0 to 1, which is never reached. */
+  constructor(wanted: number, lanes: number) {
+    this.wanted = wanted;
+    this.lanes = lanes;
+  }
 
   /** Whether the generated cases that have ended have had less than the wanted share. */
   get isShort(): boolean {

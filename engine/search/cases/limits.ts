@@ -8,7 +8,14 @@ type Options = CaseOptions<never, never>;
 /** How far a search goes. */
 export type CaseLimits = Pick<
   Options,
-  'runs' | 'generatedShare' | 'shrinkExecutions' | 'timeLimitMs' | 'isTimeUsual' | 'afterViolationMs' | 'isBrief'
+  | 'runs'
+  | 'generatedShare'
+  | 'shrinkExecutions'
+  | 'timeLimitMs'
+  | 'isTimeUsual'
+  | 'afterViolationMs'
+  | 'isBrief'
+  | 'bail'
 >;
 
 /** What the user may say of that. */
@@ -26,5 +33,6 @@ export function caseLimits(defaults: Partial<CaseLimits> | undefined, given: Giv
     isTimeUsual: defaults?.isTimeUsual && timeLimitMs === undefined,
     afterViolationMs: isBrief && timeLimitMs === undefined ? defaults.afterViolationMs : undefined,
     isBrief,
+    ...(isBrief && timeLimitMs === undefined && defaults.bail && { bail: true }),
   };
 }

@@ -9,25 +9,40 @@ import { type CaseFailure, harshnesses } from './target.ts';
 export interface CaseOccurrence extends Failure {
   /** What the `when` of an entry can ask for. */
   readonly facts: Facts;
+  /** The other faults that came before it. An entry for one of them explains it too. */
+  readonly otherFaults?: readonly string[] | undefined;
 }
 
-/** A loss of the last writes that is accepted after a power cut must excuse neither one after a crash nor that of all data. */
+/**
+ * A loss of the last writes that is accepted after a power cut must excuse neither one after a crash nor that of all data.
+ * A graver loss lacks `someLeft` and does not deny it, so that its entry covers the lesser loss too.
+ */
 export function occurrenceOf(failure: CaseFailure): CaseOccurrence {
-  const { property, kind, message, harshness, cause, isDeletionOfAll = false } = failure;
-  const [fault] = Object.entries(harshnesses).find(([, level]) => level === harshness) ?? [];
+  const { property, kind, message, harshness, cause, extent } = failure;
+  const [fault] = faultNames(harshness === undefined ? [] : [harshness]);
+  const otherFaults = faultNames(failure.milderFaults ?? []);
   // A cause that nobody has found out is named like its failure.
   const hasCause = cause !== undefined && cause.name !== findingKey(failure);
   return {
     property,
     kind,
     message,
-    facts: { ...(fault && { fault, allDeleted: isDeletionOfAll }), ...(hasCause && { cause: cause.name }) },
+    ...(otherFaults.length > 0 && { otherFaults }),
+    facts: {
+      ...(fault && { fault, savedDeleted: extent === 'all saved' || extent === 'some saved' }),
+      ...((extent === 'some' || extent === 'some saved') && { someLeft: true }),
+      ...(hasCause && { cause: cause.name }),
+    },
   };
+}
+
+function faultNames(levels: readonly number[]): readonly string[] {
+  return Object.entries(harshnesses).flatMap(([name, level]) => (levels.includes(level) ? name : []));
 }
 
 /** The first of each kind and its facts. */
 export function distinctOccurrences(all: readonly CaseOccurrence[]): readonly CaseOccurrence[] {
-  return distinctBy(all, ({ property, kind, facts }) => JSON.stringify([property, kind, facts]));
+  return distinctBy(all, (way) => JSON.stringify([way.property, way.kind, way.facts, way.otherFaults]));
 }
 
 /** The failure as a known bug. Its title has its facts, so that each way in which it shows is a finding of its own. */

@@ -103,13 +103,13 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
 
   /** Puts a finding in the place of the one of its kind. */
   keep(finding: CaseFinding<Case, F>): void {
-    const { result, budget } = this.#context;
+    const { options, result, budget } = this.#context;
     const place = result.findings.findIndex(({ failure }) => isSameKind(failure, finding.failure));
     const before = result.findings[place];
     const broken = before?.status === finding.status ? propertiesBrokenBy(before) : [];
     result.findings[place < 0 ? result.findings.length : place] = breaking(finding, broken);
     result.findings.splice(0, result.findings.length, ...byCause(result.findings));
-    if (finding.status === 'violation') budget.noteViolation();
+    if (finding.status === 'violation') budget.noteViolation(options.isBrief && finding.failure.endsSearch);
   }
 
   #checked(scenario: Case, run: Run): Checked<F> {
@@ -193,10 +193,11 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
 
   /**
    * An accident must not stand for a later failure of its kind, and neither must an old bug. But where runs do not repeat exactly,
-   * the baseline would sooner or later pass such a case by chance.
+   * the baseline would sooner or later pass such a case by chance, so only a graver harm is tried on it again.
    */
   #isBetter(found: CaseFinding, kept: CaseFinding): boolean {
-    if (kept.status === 'old') return (this.#context.target.attempts ?? 1) === 1;
+    if (kept.status === 'old')
+      return (this.#context.target.attempts ?? 1) === 1 || precedenceOf(found) < precedenceOf(kept);
     if (kept.status !== found.status) return kept.status !== 'violation';
     if (!kept.failure.mustRecur !== !found.failure.mustRecur && kept.status === 'untried')
       return !found.failure.mustRecur;

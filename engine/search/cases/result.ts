@@ -43,8 +43,14 @@ export interface CaseFinding<Case = unknown, F extends CaseFailure = CaseFailure
 
 /** What became of a goal. It was reached unless it has an obstacle. */
 export interface CaseGoalResult
-  extends Omit<Goal<never>, 'cases' | 'family' | 'isExtra' | 'measureRank' | 'outlastsBail'>,
+  extends Omit<Goal<never>, 'situation' | 'proof' | 'cases' | 'family' | 'isExtra' | 'measureRank' | 'outlastsBail'>,
     GoalObstacle {
+  readonly situation: string;
+  /** Released shards lack it, and `proofIds`. */
+  readonly situationId?: string | undefined;
+  readonly proof?: readonly string[];
+  /** The ids of the situations of `proof`, in their order. */
+  readonly proofIds?: readonly string[] | undefined;
   /** The id of its first case, if it has any. */
   readonly caseId?: string | undefined;
   /** The title of that case. Shards of the version 0.1.0 lack it. */
@@ -60,8 +66,16 @@ export interface CaseGoalResult
 
 /** A goal without its cases, as results keep it. */
 export function goalResult(given: Goal<unknown>): CaseGoalResult {
-  const { cases, family: _family, isExtra: _isExtra, measureRank: _rank, outlastsBail: _outlasts, ...goal } = given;
-  return { ...goal, caseId: cases[0]?.id, name: cases[0]?.name };
+  const { cases, family: _family, isExtra: _isExtra, measureRank: _rank, outlastsBail: _outlasts, ...rest } = given;
+  const { situation, proof, ...goal } = rest;
+  return {
+    ...goal,
+    situation: situation.text,
+    situationId: situation.id,
+    ...(proof && { proof: proof.map(({ text }) => text), proofIds: proof.map(({ id }) => id) }),
+    caseId: cases[0]?.id,
+    name: cases[0]?.name,
+  };
 }
 
 /** The result of a goal before any of its cases has run. */
@@ -72,8 +86,8 @@ export function pendingGoal(goal: Goal<unknown>, obstacle: GoalObstacle): CaseGo
 
 /** The result of a goal if this run of one of its cases has shown its situation. */
 export function reachedGoal(goal: Goal<unknown>, checked: Checked<unknown>): CaseGoalResult | undefined {
-  if (!checked.situations?.includes(goal.situation)) return undefined;
-  const evidence = checked.evidence?.find(({ situation }) => situation === goal.situation);
+  if (!checked.situations?.includes(goal.situation.id)) return undefined;
+  const evidence = checked.evidence?.find(({ situationId }) => situationId === goal.situation.id);
   return { ...goalResult(goal), ...(evidence && { evidence }) };
 }
 
@@ -95,6 +109,23 @@ export function missedGoal(
     ...(checked.isNotInjected && { isNotInjected: true }),
     ...(checked.isImpossible && { isOptional: true, isImpossible: true }),
   };
+}
+
+/** Whether a goal that was not reached leaves its properties without a verdict. */
+export function isAwaited({ obstacle, isOptional, isPending, isNotInjected }: CaseGoalResult): boolean {
+  return obstacle !== undefined && (!isOptional || isPending === true || isNotInjected === true);
+}
+
+/** Whether a finding that was not confirmed keeps its property from passing nevertheless. */
+export function leavesDoubt({ status, failure }: CaseFinding): boolean {
+  return status === 'unconfirmed' && failure.isGrave === true;
+}
+
+/** Why such a finding gives no verdict. */
+export function doubtOf({ failure: { overload, message } }: CaseFinding): string {
+  return overload === undefined
+    ? `the machine may have been too slow, since this did not come again on a fresh target: ${message}`
+    : `this machine is too slow to tell (${overload}; try fewer --jobs): ${message}`;
 }
 
 /** What a search or one of its shards has shown, as plain JSON. */
@@ -166,7 +197,7 @@ export function addChecked(sum: CaseResult, part: Omit<Checked<never>, 'failures
   addCounts(sum.exercised, part.exercised);
   addCounts(sum.counts, part.counts);
   if (part.notChecked) sum.notChecked = { ...part.notChecked, ...sum.notChecked };
-  if (part.evidence) sum.evidence = distinctBy([...(sum.evidence ?? []), ...part.evidence], (each) => each.situation);
+  if (part.evidence) sum.evidence = distinctBy([...(sum.evidence ?? []), ...part.evidence], (each) => each.situationId);
 }
 
 /** Adds the summaries of a run of any purpose, or of another search. */

@@ -2,13 +2,19 @@ import { setImmediate } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TargetError } from '../../../adapters/adapter.ts';
+import { caseResult, caseVerdict } from '../../verdict/cases.ts';
+import { runRecords } from '../../verdict/judge.ts';
+import { fold } from '../evidence/fold.ts';
+import { shardRecords } from '../evidence/shard.ts';
 import type { CaseOptions, CasePlace } from './context.ts';
-import { mergeResults } from './result.ts';
+import { obstacles } from './obstacles.ts';
+import { emptyResult, mergeResults, pendingGoal } from './result.ts';
 import { searchCases } from './searchCases.ts';
 import type { CaseFailure, CaseTarget, RunOptions } from './target.ts';
-import { caseVerdict } from './verdict.ts';
 
 type Target = CaseTarget<number[], boolean>;
+
+const zeroStored = { id: 'zero', text: 'zero was stored' };
 
 function failingIf(
   fails: (numbers: number[], options: RunOptions) => boolean,
@@ -23,7 +29,7 @@ function failingIf(
     check: (numbers, hasFailed) => ({
       failures: hasFailed ? [failure] : [],
       exercised: { 'P-1': numbers.length },
-      situations: numbers.includes(0) ? ['zero was stored'] : [],
+      situations: numbers.includes(0) ? [zeroStored.id] : [],
     }),
   };
 }
@@ -46,10 +52,18 @@ test('a sound target conforms, but only if its property was checked', async () =
 
 test('a property that no case has exercised names what has ended its case', async () => {
   const cases = [{ id: 'empty', name: 'empty', scenario: [] }];
-  const goals = [{ situation: 'zero was stored', decides: ['P-1'], isOptional: true, cases }];
+  const goals = [{ situation: zeroStored, decides: ['P-1'], isOptional: true, cases }];
   const check = () => ({ failures: [], exercised: {}, obstacle: 'a node has not rejoined' });
   const { properties } = await searched({ ...sound, goals, check }, { runs: 0 });
   expect(properties[0]?.reason).toBe('no case exercised it; a node has not rejoined');
+});
+
+test('the first shard does not pass if its time has ended before a fixed case', async () => {
+  const cases = [{ id: 'zero', name: 'zero', scenario: [0] }];
+  const goal = { situation: zeroStored, decides: ['P-1'], cases };
+  const result = { ...emptyResult(), exercised: { 'P-1': 1 }, goals: [pendingGoal(goal, obstacles.outOfTime)] };
+  const records = runRecords(caseResult(sound, result, { target: 'numbers', seed: 1 }));
+  expect(fold(shardRecords({ index: 1, count: 2 }, records, 1)).verdict).toBe('unknown');
 });
 
 test('a failure is shrunk, also where the arbitrary needs its context for that', async () => {
@@ -170,25 +184,32 @@ test('a graver failure of a known kind is told while its case runs, and outlives
 });
 
 test('what was not seen is listed, and an optional goal decides nothing once its case has run', async () => {
-  const evidenceOf = (each: number) => ({ situation: `saw ${each}`, file: 'history', lines: [each] });
+  // The goals and the evidence word their situations differently, since only the ids count.
+  const saw = (each: number) => ({ id: String(each), text: `saw ${each}` });
+  const evidenceOf = (each: number) => ({
+    situation: `read ${each}`,
+    situationId: String(each),
+    file: 'history',
+    lines: [each],
+  });
   const check: Target['check'] = (numbers) => ({
     failures: [],
     exercised: { 'P-1': 1 },
     steps: 1,
-    situations: numbers.map((each) => `saw ${each}`),
+    situations: numbers.map(String),
     evidence: numbers.map(evidenceOf),
   });
   const goal = (stored: number, more = {}) => ({
-    situation: `saw ${stored}`,
+    situation: saw(stored),
     decides: ['P-1'],
     cases: [{ id: `store ${stored}`, name: `store ${stored}`, scenario: [stored] }],
     ...more,
   });
   const goals = [
-    goal(1, { proof: ['saw 2'] }),
-    goal(2, { proof: ['saw 8'] }),
+    goal(1, { proof: [saw(2)] }),
+    goal(2, { proof: [saw(8)] }),
     goal(1),
-    goal(3, { situation: 'saw 9', isOptional: true }),
+    goal(3, { situation: saw(9), isOptional: true }),
   ];
   const places: string[] = [];
   const onCase = ({ number, total, name }: CasePlace) => places.push(`${number}/${total}: ${name}`);
@@ -204,7 +225,7 @@ test('what was not seen is listed, and an optional goal decides nothing once its
 });
 
 test('a property passes only if a fixed case shows the situation of its goal', async () => {
-  const goal = { situation: 'zero was stored', decides: ['P-1'] };
+  const goal = { situation: zeroStored, decides: ['P-1'] };
   const withCases = (...all: number[][]) =>
     searched({
       ...sound,
@@ -216,7 +237,7 @@ test('a property passes only if a fixed case shows the situation of its goal', a
 
 test('cases are told apart by their ids, so one with the title of another still runs', async () => {
   const goals = [[0], [0, 70]].map((scenario) => ({
-    situation: 'zero was stored',
+    situation: zeroStored,
     decides: ['P-1'],
     cases: [{ id: `store-${scenario.length}`, name: 'numbers are stored', scenario }],
   }));
@@ -228,7 +249,7 @@ test('cases are told apart by their ids, so one with the title of another still 
 
 test('the other cases of a goal do not run once its property has failed', async () => {
   const cases = [[70], [0]].map((scenario) => ({ id: `${scenario}`, name: `${scenario}`, scenario }));
-  const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases }];
+  const goals = [{ situation: zeroStored, decides: ['P-1'], cases }];
   const names: string[] = [];
   await searched({ ...failingIf(hasLarge), goals }, { runs: 0, onCase: ({ name }) => names.push(name) });
   expect(names).toEqual(['70']);
@@ -237,7 +258,7 @@ test('the other cases of a goal do not run once its property has failed', async 
 describe('an optional goal', () => {
   const properties = [...sound.properties, { id: 'P-2', title: 'order is kept' }];
   const goalOf = (scenario: number[], ...decides: string[]) => ({
-    situation: 'zero was stored',
+    situation: zeroStored,
     decides,
     isOptional: true,
     cases: [{ id: `${scenario}`, name: `${scenario}`, scenario }],
@@ -277,7 +298,7 @@ describe('an optional goal', () => {
 
 test('a known bug excuses only the goals whose cases it has ended', async () => {
   const withCase = async (scenario: number[]) => {
-    const goals = [{ situation: 'zero was stored', decides: ['P-1'], cases: [{ id: 'one', name: 'one', scenario }] }];
+    const goals = [{ situation: zeroStored, decides: ['P-1'], cases: [{ id: 'one', name: 'one', scenario }] }];
     return (await searched({ ...failingIf(hasLarge, { known: 'large numbers are lost' }), goals })).verdict;
   };
   expect([await withCase([99]), await withCase([1])]).toEqual(['conforms', 'unknown']);
@@ -297,9 +318,25 @@ test('an old bug does not count, and does not hide a new one of its kind', async
   });
 });
 
+test('an old bug does not excuse a graver harm of its kind, in the same case or a later one', async () => {
+  const baseline = failingIf(hasLarge);
+  const grave = failingIf(hasLarge, { precedence: -2 });
+  expect((await searched(grave, { baseline })).verdict).toBe('violates');
+  expect((await searched(baseline, { baseline: grave })).verdict).toBe('conforms');
+  const check: Target['check'] = (numbers, run) => (numbers.includes(100) ? grave : baseline).check(numbers, run);
+  const options = { baseline: { ...baseline, attempts: 3 }, stored: [[99], [100]], runs: 0 };
+  expect((await searched({ ...baseline, check, attempts: 3 }, options)).verdict).toBe('violates');
+});
+
+test('an old loss of some data does not excuse that of all', async () => {
+  const [some, all] = [failingIf(hasLarge, { extent: 'some' }), failingIf(hasLarge, { extent: 'all' })];
+  expect((await searched(all, { baseline: some })).verdict).toBe('violates');
+  expect((await searched(some, { baseline: all })).verdict).toBe('conforms');
+});
+
 test('a build is no worse than itself if its bug ends the fixed case of another property', async () => {
   const withCase = (scenario: number[]) => {
-    const goals = [{ situation: 'zero was stored', decides: ['P-2'], cases: [{ id: 'one', name: 'one', scenario }] }];
+    const goals = [{ situation: zeroStored, decides: ['P-2'], cases: [{ id: 'one', name: 'one', scenario }] }];
     const build = { ...failingIf(hasLarge), properties: [...sound.properties, { id: 'P-2', title: 'zero is kept' }] };
     return searched({ ...build, goals }, { baseline: build });
   };
@@ -358,9 +395,7 @@ describe('where each run takes ten seconds', () => {
 
   test('a known bug does not hide that a fixed case had no time', async () => {
     const { target } = slow(failingIf(hasLarge, { known: 'large numbers are lost' }));
-    const goals = [
-      { situation: 'zero was stored', decides: ['P-1'], cases: [{ id: 'zero', name: 'zero', scenario: [0] }] },
-    ];
+    const goals = [{ situation: zeroStored, decides: ['P-1'], cases: [{ id: 'zero', name: 'zero', scenario: [0] }] }];
     const within = (timeLimitMs: number) => searched({ ...target, goals }, { stored: [[99]], timeLimitMs });
     expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
   });
@@ -375,34 +410,30 @@ describe('where each run takes ten seconds', () => {
     }
   });
 
-  test('an optional case that had no time forbids a certificate, and an extra one does not', async () => {
+  test('an optional case that had no time forbids a certificate', async () => {
     const { target } = slow(sound);
     const goal = (number: number) => ({
-      situation: 'zero was stored',
+      situation: zeroStored,
       decides: ['P-1'],
       isOptional: true,
       cases: [{ id: `${number}`, name: `${number}`, scenario: [number] }],
     });
     const within = (timeLimitMs: number) => searched({ ...target, goals: [goal(0), goal(1)] }, { timeLimitMs });
     expect([(await within(5_000)).verdict, (await within(50_000)).verdict]).toEqual(['unknown', 'conforms']);
-    const goals = [goal(0), ...[1, 2, 3, 4, 5, 6, 7, 8].map((number) => ({ ...goal(number), isExtra: true }))];
-    const result = await searched({ ...target, goals }, { timeLimitMs: 100_000, runs: 2 });
-    expect(result).toMatchObject({ verdict: 'conforms', runs: 2 });
-    expect(result.goals.at(-1)?.obstacleId).toBe('extra-not-run');
   });
 
   test('the usual time limit drops no case, and leaves time to shrink what the others find', async () => {
     const target = failingIf((numbers) => numbers.includes(99));
     const goal = (number: number, more = {}) => ({
-      situation: 'zero was stored',
+      situation: zeroStored,
       decides: ['P-1'],
       cases: [{ id: `${number}`, name: `${number}`, scenario: [0, number, 1] }],
       ...more,
     });
     const limits = { timeLimitMs: 100_000, isTimeUsual: true, runs: 0 };
     const first = Array.from({ length: 20 }, (_, nth) => goal(nth));
-    const extra = goal(30, { isOptional: true, isExtra: true });
-    const kept = await searched({ ...slow(sound).target, goals: [...first, extra] }, { ...limits, runs: 3 });
+    const optional = goal(30, { isOptional: true });
+    const kept = await searched({ ...slow(sound).target, goals: [...first, optional] }, { ...limits, runs: 3 });
     expect(kept).toMatchObject({ verdict: 'conforms', runs: 3 });
     expect(kept.goals.filter(({ obstacle }) => obstacle !== undefined)).toEqual([]);
     vi.restoreAllMocks();
@@ -413,7 +444,7 @@ describe('where each run takes ten seconds', () => {
   test('the time after a violation drops no required case', async () => {
     const { target } = slow(failingIf(hasLarge, { mayHideWorse: true }));
     const cases = [99, 1, 2, 3, 4, 5].map((number) => ({ id: `${number}`, name: `${number}`, scenario: [0, number] }));
-    const goals = cases.map((each) => ({ situation: 'zero was stored', decides: ['P-1'], cases: [each] }));
+    const goals = cases.map((each) => ({ situation: zeroStored, decides: ['P-1'], cases: [each] }));
     const names: string[] = [];
     await searched({ ...target, goals }, { runs: 0, afterViolationMs: 15_000, onCase: ({ name }) => names.push(name) });
     expect(names).toEqual(cases.map(({ name }) => name));
@@ -421,7 +452,7 @@ describe('where each run takes ten seconds', () => {
 
   test('generated cases go on until they have had their share of the time', async () => {
     const goals = Array.from({ length: 30 }, (_, number) => ({
-      situation: 'zero was stored',
+      situation: zeroStored,
       decides: ['P-1'],
       isOptional: true,
       cases: [{ id: `${number}`, name: `${number}`, scenario: [number] }],
@@ -452,7 +483,7 @@ describe('where each run takes ten seconds', () => {
 
 describe('goals that measure something', () => {
   const goal = (name: string, scenario: number[], measureRank?: number) => ({
-    ...{ situation: 'zero was stored', decides: ['P-1'], cases: [{ id: name, name, scenario }] },
+    ...{ situation: zeroStored, decides: ['P-1'], cases: [{ id: name, name, scenario }] },
     ...(measureRank !== undefined && { measureRank }),
   });
   const goals = [goal('other', [0, 1]), goal('second', [0, 2], 2), goal('first', [0, 50], 1)];

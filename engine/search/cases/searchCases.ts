@@ -49,7 +49,7 @@ async function searchOnce<Case, Run, F extends CaseFailure>(
     ...options,
     ...(options.isTimeUsual ? { endMs: never, usualEndMs: endMs } : { endMs }),
     hasCountedCases: () => hasCountedCases(options, result),
-    isMeasuring: () => !measurements.isComplete,
+    isMeasuring: () => !measurements.isComplete && !result.bailed,
   };
   const budget = new Budget(limits, reservesFor(target, options, result), result);
   const context = { target, options, budget, result, measurements, ongoing };

@@ -26,6 +26,8 @@ export interface EventInWords {
 /** The events that show a situation. */
 export interface Evidence extends Citation {
   readonly situation: string;
+  /** Only a situation that a goal can ask for has one. */
+  readonly situationId?: string | undefined;
   /** The cited lines in words. Reports of the first release lack them. */
   readonly events?: readonly EventInWords[] | undefined;
 }
@@ -55,7 +57,7 @@ export interface Bounds {
 
 /** One cost of an incident, such as the writes that were lost. It is a cell of the table with which a report begins. */
 export interface Cost<Proof = Evidence> {
-  /** The head of its column. */
+  /** The id of its column, which is also its head. Stored reports name it, so it must stay, as the `kind` of a failure must. */
   readonly column: string;
   readonly text: string;
   /** Of several costs in one cell the greatest is shown. 0 is no harm, and less says that it was not measured. */
@@ -116,6 +118,8 @@ export interface Totals {
   readonly untriedForms?: number;
   /** Of the scenarios that have passed. Each has the highest count that any one system has reached. */
   readonly hits?: readonly Hit[];
+  /** The ids of the pairs of an operation and a fault that have met in the search, such as `compaction/crash`. */
+  readonly pairs?: readonly string[];
   /** Of the search itself, without the runs that repeat or shrink a finding. */
   readonly incidents?: readonly Incident[];
 }
@@ -263,6 +267,7 @@ export function sumTotals(one: Totals | undefined, other: Totals): Totals {
       untriedForms: (one.untriedForms ?? 0) + (other.untriedForms ?? 0),
     }),
     ...((one.hits ?? other.hits) && { hits: highestHits([...(one.hits ?? []), ...(other.hits ?? [])]) }),
+    ...((one.pairs ?? other.pairs) && { pairs: [...new Set([...(one.pairs ?? []), ...(other.pairs ?? [])])].sort() }),
     ...((one.incidents ?? other.incidents) && {
       incidents: worstIncidents([...(one.incidents ?? []), ...(other.incidents ?? [])]),
     }),

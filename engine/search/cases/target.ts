@@ -16,6 +16,15 @@ export interface FailureCause {
 /** How harsh a fault is. The milder the fault that a loss takes, the graver the loss. Lists of known deviations use these names. */
 export const harshnesses = { none: 0, kill: 1, other: 2, power: 3 } as const;
 
+/**
+ * How much a loss has taken. With `all`, next to nothing from before the fault is left, as in a young store that has not
+ * saved yet. `saved` adds that it includes data which had outlived an earlier outage; with `all saved`, nothing is left.
+ */
+export const lossExtents = ['some', 'some saved', 'all', 'all saved'] as const;
+
+/** One of {@link lossExtents}. */
+export type LossExtent = (typeof lossExtents)[number];
+
 /** A failure, with what decides whether it counts. A target may extend it by plain JSON for its reports. */
 export interface CaseFailure extends Failure {
   /** It may be an accident of timing, so it counts only if it recurs on a fresh target. */
@@ -28,8 +37,12 @@ export interface CaseFailure extends Failure {
   readonly isProvisional?: boolean | undefined;
   /** Only for harm to data: how harsh a fault it takes, from 0 for none. Reports put the lowest number first. */
   readonly harshness?: number | undefined;
-  /** All data has gone with the lost writes, including some that had been saved. */
-  readonly isDeletionOfAll?: boolean | undefined;
+  /** The same for each milder fault that came before it too, and that may have been its cause. */
+  readonly milderFaults?: readonly number[] | undefined;
+  /** It harms data without any fault. Unless the user has set limits, the search for lesser failures ends with it. */
+  readonly endsSearch?: boolean | undefined;
+  /** Only for a loss. */
+  readonly extent?: LossExtent | undefined;
   /** The title of the known bug that it is. It does not count, and is not shrunk. */
   readonly known?: string | undefined;
   /** It is known by the user's list, and not by the target itself. */
@@ -58,7 +71,7 @@ export interface Checked<F> {
   readonly exercised: Readonly<Record<string, number>>;
   /** How many steps were run; the size of the case when absent. */
   readonly steps?: number;
-  /** The situations of goals that the run has shown. A run that was cut short must name none. */
+  /** The ids of the situations that the run has shown. A run that was cut short must name none. */
   readonly situations?: readonly string[];
   /** The events that show each of them, if the target records histories. */
   readonly evidence?: readonly Evidence[];
@@ -85,16 +98,23 @@ export interface FixedCase<Case> {
   readonly scenario: Case;
 }
 
+/** Something that a run can show to have happened. */
+export interface Situation {
+  /** Code and stored runs know the situation by this. */
+  readonly id: string;
+  /** Completes "no run has shown that ...". */
+  readonly text: string;
+}
+
 /** A situation in which a promise is put to the test. Its properties pass only if a fixed case has shown it. */
 export interface Goal<Case> {
-  /** Completes "no run has shown that ...". */
-  readonly situation: string;
+  readonly situation: Situation;
   readonly decides: readonly string[];
   /** Further situations, from any run that passes. Without them the properties pass, and the report lists them as not seen. */
-  readonly proof?: readonly string[];
+  readonly proof?: readonly Situation[];
   /** Its cases must run, but only once, and need not show the situation. */
   readonly isOptional?: boolean;
-  /** It is optional, and runs only if the user's time limit allows. The report lists it as not tried otherwise, and the verdict does not wait for it. */
+  /** Only a stored run has these, which its release played if there was time. The verdict does not wait for them. */
   readonly isExtra?: boolean;
   /**
    * Its first case measures something that the user waits for. Such cases run before all others, the lowest rank first,
@@ -142,6 +162,8 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly notSelected?: readonly { readonly id: string; readonly title: string }[];
   /** Generates and shrinks cases. It shrinks fixed and stored ones only if its `canShrinkWithoutContext` accepts them. */
   readonly arbitrary: fc.Arbitrary<Case>;
+  /** The generated case with this place in a run, from 0, if it depends on those before it. */
+  generated?(seed: number, nth: number): Case;
   readonly goals?: readonly Goal<Case>[];
   /** How many chances a case gets to fail again, or to show its situation. 1, the default, is for a target whose runs repeat exactly. */
   readonly attempts?: number;
@@ -149,6 +171,10 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   replayAttempts?(scenario: Case): number;
   /** How many calls of `run` may be under way at once; 1 when absent. */
   readonly lanes?: number;
+  /** Whether a case always runs alike, so that shrinking may try a candidate in each lane and ignore the later ones. */
+  readonly isSimulated?: boolean | undefined;
+  /** Whether the generated cases beyond their usual number should end, where the user has set no limit. */
+  hasHadEnough?(): boolean;
   /** How long a case has taken so far on a fresh target, its opening included. The time for findings follows from that. */
   rerunMs?(): number;
   /**
@@ -172,6 +198,8 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   milder?(scenario: Case, failure: F): Case | undefined;
   /** The case once more with these failures overlooked, if they have ended it before it could show a graver one. */
   beyond?(scenario: Case, failures: readonly CaseFailure[]): Case | undefined;
+  /** The case without the checks of these properties, so that it runs to its end although they fail. */
+  without?(scenario: Case, properties: readonly string[]): Case;
   /** Gives each of them once. It is asked after every `run` and `finish`, also after one that throws. */
   takeStrayRuns?(): readonly StrayRun<Case, Run>[];
   /**

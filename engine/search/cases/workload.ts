@@ -43,6 +43,7 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   const { batch, arbitrary } = target;
   const size = batch?.size ?? 1;
   const generate = (job: number): readonly fc.Value<Case>[] => {
+    if (target.generated !== undefined) return [withoutContext(target.generated(seed, job))];
     // Like fast-check's runner, it favours small and extreme values less and less.
     if (batch === undefined)
       return [arbitrary.generate(chanceFor(seed, 'cases', job), 2 + Math.floor(Math.log10(job + 1)))];
@@ -54,7 +55,8 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   const placeOf = numbering(context);
   const lanes = Math.min(...[target, options.baseline ?? target].map((each) => each.lanes ?? 1));
   const share = new GeneratedShare(shard === undefined && runs > 0 ? (options.generatedShare ?? 0) : 0, lanes);
-  const goesOn = (): boolean => share.isShort && !hasViolation(context.result) && !isOver(context.budget.extraEndMs);
+  const isWanted = (): boolean => share.isShort && !(options.isTimeUsual && target.hasHadEnough?.());
+  const goesOn = (): boolean => isWanted() && !hasViolation(context.result) && !isOver(context.budget.extraEndMs);
   return {
     fixedParts: () => new FixedCases(context, placeOf).parts(),
     jobs: { count: Math.ceil(runs / size), shard, lanes, goesOn },
@@ -83,9 +85,7 @@ function generatedCount({ runs, shard = { index: 1, count: 1 } }: Extent): numbe
 /** Whether cases are left that only a time limit of the user may drop: the fixed ones, and a set number of generated ones. */
 export function hasCountedCases(options: Extent, result: CaseResult): boolean {
   if (result.bailed || options.skipsGoals) return false;
-  const isLeft = ({ isPending, obstacleId }: CaseGoalResult): boolean =>
-    isPending === true || (options.isTimeUsual === true && obstacleId === 'extra-not-run');
-  if (isFirstShard(options.shard) && result.goals.some(isLeft)) return true;
+  if (isFirstShard(options.shard) && result.goals.some(({ isPending }) => isPending)) return true;
   const isCounted = options.isTimeUsual === true && Number.isFinite(options.runs);
   return isCounted && result.runs < generatedCount(options) && !hasSeenEnough(options, result);
 }
@@ -132,9 +132,10 @@ class FixedCases<Case, Run, F extends CaseFailure> {
   readonly #context: CaseContext<Case, Run, F>;
   readonly #attempts: number;
   readonly #placeOf: Numbering;
-  readonly #beganMs = performance.now();
   /** The runs of each case, by its id. */
   readonly #runs = new Map<string, Checked<CaseFailure>[]>();
+  /** The run of each case without the properties whose listed failures had ended it. */
+  readonly #pastListed = new Map<string, Checked<CaseFailure>>();
   /** The groups of goals that a lane has taken up. */
   readonly #taken = new Set<readonly Goal<Case>[]>();
   /** For each family of goals, the place of the alternative that has last shown its situation. */
@@ -199,7 +200,6 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     if (this.#taken.has(group)) return;
     this.#taken.add(group);
     for (const goal of group) {
-      if (goal.isExtra && !this.#hasTimeForExtra()) continue;
       const outcome = yield* this.#pursue(goal);
       budget.noteCase();
       if (outcome.obstacle === undefined || !budget.isSearchOver) result.goals[all.indexOf(goal)] = outcome;
@@ -217,7 +217,8 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     for (let attempt = 0; attempt === 0 || (attempt < this.#attempts && isWorthRepeating()); attempt += 1)
       for (const each of ordered) {
         const checked = yield* this.#run(each, cases[0]?.id, attempt);
-        const reached = checked && reachedGoal(goal, checked);
+        const whole = (yield* this.#runPastListed(goal, each, checked?.failures)) ?? checked;
+        const reached = whole && reachedGoal(goal, whole);
         if (reached) {
           if (family !== undefined) this.#proven.set(family, cases.indexOf(each));
           return reached;
@@ -230,15 +231,22 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     return missed;
   }
 
-  /** Under a limit of the user, extra cases leave the generated ones the time that those are likely to need, or their share, but at most half of all. */
-  #hasTimeForExtra(): boolean {
-    const { budget, options } = this.#context;
-    if (options.isTimeUsual) return true;
-    const meanMs = (performance.now() - this.#beganMs) / Math.max(1, this.#runs.size);
-    const { runs, generatedShare = 0, timeLimitMs = 0 } = options;
-    const shareMs = runs > 0 ? generatedShare * timeLimitMs : 0;
-    const generatedMs = Math.min(Math.max(runs * (meanMs + 1), shareMs), timeLimitMs / 2);
-    return performance.now() + meanMs + generatedMs < budget.extraEndMs;
+  /** A listed failure that ends a required case must not keep the other properties of its goal from ever passing. */
+  *#runPastListed(
+    { decides, isOptional, cases }: Goal<Case>,
+    { id, name, scenario }: FixedCase<Case>,
+    failures: readonly CaseFailure[] = [],
+  ): Trials<Case, Checked<CaseFailure> | undefined> {
+    const listed = failures.map(({ property }) => property);
+    const isHindered = failures.length > 0 && failures.every(({ isListed }) => isListed);
+    if (!isHindered || isOptional || decides.every((each) => listed.includes(each))) return undefined;
+    const further = this.#context.target.without?.(scenario, listed);
+    if (further !== undefined && !this.#pastListed.has(id)) {
+      const origin = { source: { source: name, sourceId: id }, place: this.#placeOf(name, cases[0]?.id) };
+      const onChecked = (checked: Checked<CaseFailure>): void => void this.#pastListed.set(id, checked);
+      yield [{ cases: [withoutContext(further)], run: 0, ...origin, onChecked }];
+    }
+    return this.#pastListed.get(id);
   }
 
   /**
@@ -255,7 +263,7 @@ class FixedCases<Case, Run, F extends CaseFailure> {
     );
     if (!decides.every((id) => violated.includes(id))) return undefined;
     const hasEndedAlike = (id: string): boolean =>
-      goals.some((each) => each.situation === situation && each.failedProperty === id);
+      goals.some((each) => each.situationId === situation.id && each.failedProperty === id);
     const failed = decides.find((id) => isOptional || hasEndedAlike(id));
     return failed === undefined ? undefined : failedFirst(failed);
   }

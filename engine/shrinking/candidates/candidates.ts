@@ -41,6 +41,24 @@ export function* mergedTimes(scenario: Scenario): Generator<Scenario> {
   }
 }
 
+/** Creates a table with what a later command alters it to, and leaves that command out. */
+export function* mergedAlterations(scenario: Scenario): Generator<Scenario> {
+  const { commands } = scenario;
+  for (const [place, command] of commands.entries()) {
+    if (command.do !== 'alterWriteQuorum' && command.do !== 'alterReplicationNum') continue;
+    const earlier = commands
+      .slice(0, place)
+      .findLastIndex((each) => each.do === 'createTable' && each.table === command.table);
+    const table = commands[earlier];
+    if (table?.do !== 'createTable') continue;
+    const altered =
+      command.do === 'alterWriteQuorum'
+        ? { writeQuorum: command.writeQuorum }
+        : { replicationNum: command.replicationNum };
+    yield without(replaced(scenario, earlier, { ...table, ...altered }), new Set([place]));
+  }
+}
+
 /** The last wait stays apart, as a failure often shows by what was observed before it. */
 export function withJoinedWaits(scenario: Scenario): Scenario {
   const commands: Command[] = [];

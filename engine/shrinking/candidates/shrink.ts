@@ -1,6 +1,14 @@
 import type { Scenario } from '../../../model/scenario.ts';
 import { identityOf, without } from '../../scenarios/edits.ts';
-import { mergedTimes, pairs, pairsUpTo, placesFrom, sameLength, withJoinedWaits } from './candidates.ts';
+import {
+  mergedAlterations,
+  mergedTimes,
+  pairs,
+  pairsUpTo,
+  placesFrom,
+  sameLength,
+  withJoinedWaits,
+} from './candidates.ts';
 import { atDefaultInterval } from './edits/defaultInterval.ts';
 import { fewerKinds } from './edits/fewerKinds.ts';
 import { droppedAndReaimed, editedAndReaimed } from './reaimed.ts';
@@ -61,6 +69,7 @@ function* shortest(failing: Scenario, meaning: Meaning, tried: Set<string>): Shr
     const before = best;
     best = yield* dropChunks(best, meaning, tried);
     best = yield* firstFailing(best, mergedTimes, tried);
+    best = yield* firstFailing(best, mergedAlterations, tried);
     best = yield* firstFailing(best, atDefaultInterval, tried);
     if (best === before && best.commands.length <= EARLY_PAIRS) best = yield* withoutPairs(best, meaning, tried);
     if (best === before) return best;

@@ -36,13 +36,11 @@ export class Supervisor {
     { confinement, env, ...places }: Launch,
     options: Pick<SupervisorFiles, 'logFiles' | 'cloneMs' | 'hasDiskFaults'>,
   ) {
-    const loader = program.endsWith('.ts') ? ['--import', 'tsx'] : [];
     const supervisorFiles: SupervisorFiles = { ...places, ...options };
     const [first = '', ...words] = [
       ...confinement,
       ...init,
       process.execPath,
-      ...loader,
       program,
       JSON.stringify(supervisorFiles),
     ];

@@ -22,8 +22,7 @@ export async function markBlocked(
   const order = { place, suites, profile, checked: properties.map(({ id }) => id) };
   const base = await (replaysElsewhere(adapter) ? adapter.runFixed(order) : runAsOrdered(adapter, order, properties));
   const isShared = (goal: GoalResult): boolean =>
-    missed.includes(goal) &&
-    base.goals.some(({ situation, reason }) => situation === goal.situation && reason === goal.reason);
+    missed.includes(goal) && base.goals.some(({ id, reason }) => id === goal.id && reason === goal.reason);
   return goals.map((goal) => (isShared(goal) ? { ...goal, missedByBaseline: { failed: base.failed } } : goal));
 }
 

@@ -105,13 +105,15 @@ test('an untried lambda of the subjects is no pass against a recorded base eithe
 const tried = methodOf('clone/TabletChecker.check');
 const triedProbes = [0, 1, 2, 3];
 const repair = methodOf('clone/TabletChecker.repair', 10);
+const plainRepair = { ...repair, lines: repair.lines.slice(1) };
 
 test.each([
   ['a condition of the subjects that never ran', repair, [], ['unknown', 'unknown']],
   ['one that went only one way', repair, [10, 11, 13], ['unknown', 'unknown']],
   ['one that went both ways', repair, [10, 11, 12], ['unchanged', 'unchanged']],
   ['an untried condition elsewhere', methodOf('sql/Planner.plan', 10), [], ['unchanged', 'unknown']],
-  ['a line that decides nothing', { ...repair, lines: repair.lines.slice(1) }, [], ['unchanged', 'unchanged']],
+  ['a line without a condition that never ran', plainRepair, [], ['unknown', 'unknown']],
+  ['one that ran', plainRepair, [13], ['unchanged', 'unchanged']],
   ['a constructor that runs at the start', methodOf('clone/TabletChecker.<init>', 10), [], ['unchanged', 'unchanged']],
 ])('a method that was tried, and %s', { tags: 'long' }, async (_, other, hit, [byDefault, everywhere]) => {
   const target = buildOf([tried, other], [...triedProbes, ...hit]);

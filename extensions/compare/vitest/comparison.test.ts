@@ -8,6 +8,7 @@ const profile = profiles['documented-3.4'];
 test('a violation fails the first of the two tests, with its story', { tags: 'long' }, async () => {
   const declared: (() => unknown)[] = [];
   vi.doMock('vitest', () => ({
+    vi,
     describe: (_name: string, declare: () => void) => declare(),
     beforeAll: (hook: () => unknown) => declared.push(hook),
     test: (_name: string, _options: object, body: () => unknown) => declared.push(body),

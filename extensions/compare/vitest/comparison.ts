@@ -3,6 +3,7 @@ import type { Adapter } from '../../../adapters/adapter.ts';
 import { expectKnownOptions, type OptionNames } from '../../../model/util/options.ts';
 import { withoutSecrets } from '../../../reports/redactor.ts';
 import { plain } from '../../../reports/text.ts';
+import { realTimers } from '../../../reports/vitest/realTimers.ts';
 import { Violation } from '../../../reports/vitest/violation.ts';
 import { readAcceptedChanges } from '../files/accepted.ts';
 import { type ComparisonOptions, type ComparisonResult, gateVerdict } from '../index.ts';
@@ -65,6 +66,7 @@ export function comparison(settings: ComparisonSettings): void {
     let result: ComparisonResult;
     beforeAll(
       async () => {
+        using _timers = realTimers();
         using _folder = settings.out === undefined ? undefined : openComparisonFolder(settings.out);
         result = await withoutSecrets(() => compared(settings));
         if (settings.out !== undefined) writeComparison(settings.out, result);

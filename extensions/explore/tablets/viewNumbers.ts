@@ -88,6 +88,7 @@ const tasks = list(
     replicaId: hidden,
     forgotten: hidden,
     stuckOn: hidden,
+    held: hidden,
     copiedBytes: exact,
     source: cloneEnd,
     destination: cloneEnd,

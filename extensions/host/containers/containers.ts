@@ -21,12 +21,14 @@ async function openTestcontainers(): Promise<ContainerEngine> {
  * their ports from `ports`. No container is left, however the kit ends.
  */
 export class Containers implements Resource {
+  private readonly openEngine: typeof openTestcontainers;
   readonly #nodes = new Map<string, { readonly container: NodeContainer; readonly definition: string }>();
   readonly #creations: Promise<unknown>[] = [];
   #engine: Promise<ContainerEngine> | undefined;
   #closed: Promise<void> | undefined;
 
-  constructor(private readonly openEngine = openTestcontainers) {
+  constructor(openEngine = openTestcontainers) {
+    this.openEngine = openEngine;
     Scope.host()?.leave('containers');
     Scope.adopt(this);
   }

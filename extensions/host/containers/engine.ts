@@ -29,13 +29,15 @@ export interface Handover {
 
 /** The Docker engine, as this process uses it. */
 export class Engine {
+  readonly client: ContainerRuntimeClient;
   static #opened: Engine | undefined;
   readonly docker: Docker;
   readonly #run = randomBytes(5).toString('hex');
   readonly #guarding: Guarding;
   #leases = 0;
 
-  private constructor(readonly client: ContainerRuntimeClient) {
+  private constructor(client: ContainerRuntimeClient) {
+    this.client = client;
     this.docker = client.container.dockerode;
     this.#guarding = startGuard(`${RUN_LABEL}=${this.#run}`);
   }

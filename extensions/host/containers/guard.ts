@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { Socket } from 'node:net';
-import { nodeArguments } from '../processes/guard.ts';
+import { moduleFile } from '../processes/guard.ts';
 
 /** Puts a copy of a cluster or a process group under the guard, and gives what to call when that is gone. */
 export type Guarding = (name: string | number) => () => void;
@@ -10,7 +10,7 @@ export type Guarding = (name: string | number) => () => void;
 /** @param label of what may be left in the engine. Without it, the guard only ends process groups. */
 export function startGuard(label = ''): Guarding {
   // Detached, since Ctrl-C goes to all processes of the terminal's group.
-  const guard = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), label], {
+  const guard = spawn(process.execPath, [moduleFile('./guardProcess', import.meta.url), label], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });

@@ -11,14 +11,13 @@ import { persistently } from './attempts.ts';
 import type { Container } from './connection.ts';
 
 export class Shell {
+  private readonly stream: Duplex;
   readonly #lines: AsyncIterator<string>;
   readonly #endMark = randomUUID();
   #last: Promise<unknown> = Promise.resolve();
 
-  private constructor(
-    private readonly stream: Duplex,
-    container: Container,
-  ) {
+  private constructor(stream: Duplex, container: Container) {
+    this.stream = stream;
     const output = new PassThrough();
     container.modem.demuxStream(stream, output, output);
     for (const event of ['error', 'close']) stream.on(event, () => output.end());

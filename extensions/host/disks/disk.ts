@@ -33,6 +33,8 @@ const TOOLS = { mount: 'mount', fallocate: 'util-linux', 'mkfs.ext4': 'e2fsprogs
 
 /** The sparse image lies in a private tmpfs, so it ends with the namespace. */
 export class Disk {
+  private readonly folder: string;
+  private readonly bytes: number;
   readonly #home: string;
 
   /** What to install or allow for such disks, if anything. */
@@ -51,10 +53,9 @@ export class Disk {
   }
 
   /** Mounts an empty disk on an existing folder. */
-  constructor(
-    private readonly folder: string,
-    private readonly bytes = USUAL_BYTES,
-  ) {
+  constructor(folder: string, bytes = USUAL_BYTES) {
+    this.folder = folder;
+    this.bytes = bytes;
     this.#home = `${folder}+disk`;
     mkdirSync(this.#home);
     administerSync(`${CREATE}; ${BIND}`, this.#home, folder, `${bytes}`);

@@ -17,10 +17,13 @@ type Timed = Change & { readonly endedMs: number };
 
 /** An image that is being changed. */
 export class Draft {
+  private readonly before: Image;
   readonly #changed = new Map<number, DraftInode>();
   readonly #ownPages = new Set<Uint8Array>();
 
-  constructor(private readonly before: Image) {}
+  constructor(before: Image) {
+    this.before = before;
+  }
 
   get image(): Image {
     return new Map([...this.before, ...this.#changed]);

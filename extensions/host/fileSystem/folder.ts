@@ -45,10 +45,13 @@ const stampOf = ({ ino, size, mtimeMs, mode }: Stats): string => `${ino} ${size}
  * not changed since. So the next state of a large folder costs only the files in which it differs.
  */
 export class Folder {
+  readonly path: string;
   readonly #known = new Map<string, { readonly inode: Inode; readonly stamp: string }>();
   #bytesRead = 0;
 
-  constructor(readonly path: string) {}
+  constructor(path: string) {
+    this.path = path;
+  }
 
   /** @throws TooMuchData */
   read(): Image {

@@ -78,6 +78,8 @@ interface Shape {
 
 /** The crashes of one recording. */
 export class DiskModel {
+  readonly recording: Recording;
+  readonly rules: Rules;
   /** By the index of a change: the index of the sync that makes it safe. */
   readonly #safeAfter = new Map<number, number>();
   /** By the index of a write: the index of the failed sync that has dropped it. */
@@ -92,10 +94,9 @@ export class DiskModel {
   readonly #zeros = new Map<number, Zeros>();
   readonly #commits = new Map<Journal, ReadonlyMap<number, number>>();
 
-  constructor(
-    readonly recording: Recording,
-    readonly rules: Rules = 'linux',
-  ) {
+  constructor(recording: Recording, rules: Rules = 'linux') {
+    this.recording = recording;
+    this.rules = rules;
     this.#followShapes();
     this.#followSyncs();
     if (rules === 'linux') this.#followJournals();

@@ -120,8 +120,9 @@ export function emptyInode(kind: Inode['kind'], mode: number, modifiedMs: number
 
 /** The numbers of the pages that a write touches. */
 export function pagesOf({ offset, data }: { readonly offset: number; readonly data: Uint8Array }): readonly number[] {
-  const first = Math.floor(offset / PAGE);
-  return Array.from({ length: Math.ceil((offset + data.length) / PAGE) - first }, (_, nth) => first + nth);
+  const pages: number[] = [];
+  for (let page = Math.floor(offset / PAGE); page * PAGE < offset + data.length; page += 1) pages.push(page);
+  return pages;
 }
 
 /** Each path of an image with the number of its inode. A folder comes before its contents. */

@@ -72,6 +72,7 @@ interface Option {
 
 /** Follows a recording, and knows at each moment what is not safe. */
 class UnsafeChanges {
+  private readonly model: DiskModel;
   /** The tags of all changes so far. */
   done = 0n;
   #after = 0;
@@ -88,7 +89,9 @@ class UnsafeChanges {
   /** By the index of a sync: the changes that it makes safe. */
   readonly #covered = new Map<number, number[]>();
 
-  constructor(private readonly model: DiskModel) {}
+  constructor(model: DiskModel) {
+    this.model = model;
+  }
 
   /** Takes the next operation. */
   take(operation: Operation): void {
@@ -326,4 +329,16 @@ export function crashStates(model: DiskModel, isKillOnly = false): CrashStates {
       return { after, loss: { rule }, key: keys[rule][after] ?? 0n };
     },
   };
+}
+
+/** The crashes after the last operation that leave distinct states. The first takes all that is not safe. */
+export function crashesAtEnd(model: DiskModel): readonly [Crash, ...Crash[]] {
+  const { operations } = model.recording;
+  const unsafe = new UnsafeChanges(model);
+  for (const operation of operations) unsafe.take(operation);
+  const options = [...unsafe.options()];
+  const seen = new Set(options.flatMap(({ loss, tags }) => (loss.rule === 'everything' ? tags : [])));
+  const milder = options.filter(({ tags }) => !seen.has(tags) && seen.add(tags));
+  const after = operations.length;
+  return [{ after, loss: { rule: 'everything' } }, ...milder.map(({ loss }) => ({ after, loss }))];
 }

@@ -71,6 +71,7 @@ const TOOLS = { nft: 'nftables' };
 
 /** The links between the servers in this namespace. A new one replaces the last. */
 export class Network {
+  private readonly processesOf: (server: string) => readonly number[];
   readonly #numbers = new Map<string, number>();
   #cut: readonly Link[] = [];
   /**
@@ -91,7 +92,8 @@ export class Network {
   }
 
   /** @param processesOf gives the ids of a server's running processes. */
-  constructor(private readonly processesOf: (server: string) => readonly number[]) {
+  constructor(processesOf: (server: string) => readonly number[]) {
+    this.processesOf = processesOf;
     administerSync(`${APPLY}; ${TUNE}`, ...emptyTable);
   }
 

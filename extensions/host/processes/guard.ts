@@ -10,10 +10,9 @@ const REGISTER = 'echo "started $$" >&3 && exec "$@" 3>&-';
 
 type Stream = 'pipe' | 'ignore' | number;
 
-/** The arguments with which Node.js runs a module of the kit, built or not. Its path has no extension. */
-export function nodeArguments(path: string, base: string): readonly string[] {
-  const extension = extname(fileURLToPath(base));
-  return [...(extension === '.ts' ? ['--import', 'tsx'] : []), fileURLToPath(new URL(path + extension, base))];
+/** The file of a module of the kit, built or not. The given path has no extension. */
+export function moduleFile(path: string, base: string): string {
+  return fileURLToPath(new URL(path + extname(fileURLToPath(base)), base));
 }
 
 /** Starts programs that do not outlive this process. A process of its own sees its input close, also after a kill -9, and ends them. */
@@ -24,7 +23,7 @@ export class Guard {
   /** @param folder is removed with the programs. */
   constructor(folder: string) {
     // Detached, since Ctrl-C goes to all processes of the terminal's group.
-    this.#process = spawn(process.execPath, [...nodeArguments('./guardProcess', import.meta.url), folder], {
+    this.#process = spawn(process.execPath, [moduleFile('./guardProcess', import.meta.url), folder], {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],
     });

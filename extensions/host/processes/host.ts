@@ -10,6 +10,7 @@ export type Nemesis = string | readonly string[];
 
 /** What a host needs of `Processes`. */
 export interface HostedProcesses {
+  switchOff(node: string): Disposable;
   stop(node: string): Promise<void>;
   freeze(node: string, on: boolean): Promise<void>;
   terminate(node: string, timeoutMs: number): Promise<boolean>;
@@ -32,6 +33,8 @@ export interface Launching {
   readonly group?: number | undefined;
   /** A command that gets the program and its arguments as further arguments, and keeps its process id. */
   readonly wrapper?: readonly string[] | undefined;
+  /** The node of a simulated world whose clock and network it has. By default that is the name under which it is started. */
+  readonly machine?: string | undefined;
 }
 
 /** Where `Processes` lets the kit add faults. */

@@ -25,16 +25,17 @@ export interface Running {
 
 /** How a command has failed. The message follows its name in a sentence. */
 export class CommandFailure extends Error {
+  readonly exitCode: number | null | undefined;
+  readonly errors: string;
+
   /**
    * @param exitCode null after a signal, and undefined if the command was never started.
    * @param errors the end of its standard error without secrets, where that is read apart from its output.
    */
-  constructor(
-    message: string,
-    readonly exitCode?: number | null,
-    readonly errors = '',
-  ) {
+  constructor(message: string, exitCode?: number | null, errors = '') {
     super(message);
+    this.exitCode = exitCode;
+    this.errors = errors;
   }
 
   /** The same failure in other words. */

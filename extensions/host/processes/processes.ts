@@ -1,23 +1,26 @@
 /**
  * Provides `Processes`, the helper with which a driver starts, kills and freezes its servers as local processes, each
- * node in a scratch folder. It keeps their logs, and removes all processes and folders however the kit ends.
+ * node in a scratch folder. It keeps their logs, and removes all processes and folders however the kit ends. Within a
+ * simulated world, its processes are simulated too.
  */
 
-import type { ChildProcess, ChildProcessByStdio, SpawnOptions } from 'node:child_process';
+import type { ChildProcess, ChildProcessByStdio } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, closeSync, existsSync, lchownSync, mkdtempSync, readdirSync } from 'node:fs';
+import { chmodSync, existsSync, lchownSync, mkdtempSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { makeFolders } from '../../../adapters/folders.ts';
 import { noteSecrets } from '../../../adapters/secrets/sources.ts';
+import { currentProcess } from '../../../adapters/simulator/process.ts';
 import type { ProgramLog } from '../../../reports/cases/kind.ts';
-import { Guard, locate } from './guard.ts';
 import type { Launching, Nemesis } from './host.ts';
-import { EndlessOutput, endOf, endOfOutput, isRunning, Logs, lastLines, tailOf, wholeOutput } from './output.ts';
-import { askToEnd, killDaemons, signalTogether, untilAll } from './processTree.ts';
+import type { Kernel, Spawn } from './kernel.ts';
+import { EndlessOutput, endOf, endOfOutput, lastLines, wholeOutput } from './output.ts';
+import { RealKernel } from './realKernel.ts';
 import { type Command, type Exit, type Launch, type Resource, Scope } from './scope.ts';
+import { SimulatedKernel } from './simulated/kernel.ts';
 
 /** What a driver says of all its processes. */
 export interface ProcessesOptions {
@@ -73,8 +76,7 @@ export class Processes implements Resource {
   /** The scratch folder, which holds the folder and the log of each node. */
   readonly root: string;
   readonly #host = Scope.host();
-  readonly #guard: Guard;
-  readonly #logs = new Logs();
+  readonly #kernel: Kernel;
   /** The node of each running process. */
   readonly #running = new Map<ChildProcess, string>();
   readonly #servers = new Map<string, ChildProcess>();
@@ -84,12 +86,15 @@ export class Processes implements Resource {
   readonly #crashes = new Map<string, string>();
   #closed: Promise<void> | undefined;
 
+  readonly #withoutPower = new Set<string>();
+
   constructor({ nemesis }: ProcessesOptions = {}) {
+    const simulated = currentProcess();
     if (process.platform === 'win32') throw new Error('Processes needs POSIX signals; on Windows, use WSL');
     if (nemesis !== undefined) this.#host?.ask(nemesis);
     Scope.adopt(this);
     this.root = mkdtempSync(join(tmpdir(), 'tabletproof-'));
-    this.#guard = new Guard(this.root);
+    this.#kernel = simulated === undefined ? new RealKernel(this.root) : new SimulatedKernel(simulated);
   }
 
   /** The folder of a node, created if need be. It is the working directory and `HOME` of the node's programs. */
@@ -108,17 +113,12 @@ export class Processes implements Resource {
    */
   start(node: string, program: string, args: readonly string[] = [], options: ServerOptions = {}): void {
     if (this.#servers.has(node)) throw new Error(`${node} is already running`);
-    const log = this.#logs.open(`${this.folder(node)}.log`);
-    try {
-      const child = this.#spawn(node, program, args, ['ignore', log, log], options);
-      this.#noteLaunch(node, child);
-      this.#stopSignals.set(node, options.stopSignal);
-      child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
-      // Before the guard kills the rest of the group, which shows that the server has daemonized.
-      child.prependListener('exit', () => this.#noteEnd(node, child, endOf(child)));
-    } finally {
-      closeSync(log);
-    }
+    const child = this.#spawn(node, program, args, ['ignore', 'log', 'log'], options);
+    this.#noteLaunch(node, child);
+    this.#stopSignals.set(node, options.stopSignal);
+    child.on('error', ({ message }) => this.#noteEnd(node, child, `could not be started (${message})`));
+    // Before the guard kills the rest of the group, which shows that the server has daemonized.
+    child.prependListener('exit', () => this.#noteEnd(node, child, endOf(child)));
   }
 
   /**
@@ -126,19 +126,14 @@ export class Processes implements Resource {
    * the node's log. Any exit code but 0 counts as the end of a server.
    */
   launch(node: string, program: string, args: readonly string[] = [], options: LaunchOptions = {}): PipedProcess {
-    const log = this.#logs.open(`${this.folder(node)}.log`);
-    try {
-      const child = this.#spawn(node, program, args, ['pipe', 'pipe', log], options);
-      if (!isPiped(child)) throw new Error(`${program} could not be started`);
-      if (options.mayFail) return child;
-      this.#noteLaunch(node, child);
-      return child.prependListener('exit', () => {
-        if (child.exitCode !== 0 && !options.isExcused?.()) this.#noteEnd(node, child, endOf(child));
-        else if (this.#servers.get(node) === child) this.#servers.delete(node);
-      });
-    } finally {
-      closeSync(log);
-    }
+    const child = this.#spawn(node, program, args, ['pipe', 'pipe', 'log'], options);
+    if (!isPiped(child)) throw new Error(`${program} could not be started`);
+    if (options.mayFail) return child;
+    this.#noteLaunch(node, child);
+    return child.prependListener('exit', () => {
+      if (child.exitCode !== 0 && !options.isExcused?.()) this.#noteEnd(node, child, endOf(child));
+      else if (this.#servers.get(node) === child) this.#servers.delete(node);
+    });
   }
 
   /** Runs a command, and gives its standard output. Rejects with its last lines unless the exit code is 0. */
@@ -152,7 +147,7 @@ export class Processes implements Resource {
     ]);
     const [output, errors] = await ending.catch(async (error: unknown) => {
       if (!(error instanceof EndlessOutput)) throw error;
-      await kill([child]);
+      await this.#kernel.kill([child]);
       throw new Error(`${program} ${error.message}`);
     });
     options.onErrors?.(errors);
@@ -162,11 +157,11 @@ export class Processes implements Resource {
 
   /** All that the server of a node has printed, over all its starts. */
   log(node: string): string {
-    return this.#logs.whole(`${this.#pathOf(node)}.log`);
+    return this.#kernel.wholeLog(`${this.#pathOf(node)}.log`);
   }
 
   async logs(): Promise<readonly ProgramLog[]> {
-    const textOf = (name: string): string => tailOf(`${this.#pathOf(name)}.log`);
+    const textOf = (name: string): string => this.#kernel.tailOfLog(`${this.#pathOf(name)}.log`);
     return [...this.#launches.keys()].map((name) => ({ name, text: textOf(name) }));
   }
 
@@ -180,7 +175,9 @@ export class Processes implements Resource {
 
   commands(): readonly Command[] {
     // The output of a server goes to its log, and not to a pipe.
-    return [...this.#running.keys()].flatMap((child) => (child.stdout ? { kill: () => kill([child]) } : []));
+    return [...this.#running.keys()].flatMap((child) =>
+      child.stdout ? { kill: () => this.#kernel.kill([child]) } : [],
+    );
   }
 
   launches(): readonly Launch[] {
@@ -190,7 +187,7 @@ export class Processes implements Resource {
   /** Kills a node with SIGKILL, also a frozen one, and waits until it has ended. */
   readonly stop = async (node: string): Promise<void> => {
     this.#servers.delete(node);
-    await kill(this.#childrenOf(node));
+    await this.#kernel.kill(this.#childrenOf(node));
   };
 
   /** Sends the server of a node its `stopSignal`, and says whether it has ended in time. What is left is then killed. */
@@ -198,19 +195,13 @@ export class Processes implements Resource {
     const server = this.#servers.get(node);
     if (server?.pid === undefined) return false;
     this.#servers.delete(node);
-    const ids = askToEnd(server.pid, this.#stopSignals.get(node) ?? 'SIGTERM');
-    const hasEnded = await (process.platform === 'linux'
-      ? untilAll('ended', ids, timeoutMs)
-      : once(server, 'exit', { signal: AbortSignal.timeout(timeoutMs) }).then(Boolean, () => false));
+    const hasEnded = await this.#kernel.askToEnd(server, this.#stopSignals.get(node) ?? 'SIGTERM', timeoutMs);
     await this.stop(node);
     return hasEnded;
   }
 
   /** Suspends a node or lets it continue. Its connections stay open. */
-  readonly freeze = async (node: string, on: boolean): Promise<void> => {
-    const ids = await signalTogether(idsOf(this.#childrenOf(node)), on ? 'SIGSTOP' : 'SIGCONT');
-    if (on) await untilAll('suspended', ids);
-  };
+  readonly freeze = (node: string, on: boolean): Promise<void> => this.#kernel.freeze(this.#childrenOf(node), on);
 
   /** Stops a node and removes its folder. */
   readonly wipe = async (node: string): Promise<void> => {
@@ -220,12 +211,20 @@ export class Processes implements Resource {
 
   /** Kills all nodes and removes the scratch folder. */
   readonly close = (): Promise<void> => {
-    this.#logs.close();
     this.#closed ??= Promise.all([...new Set(this.#running.values())].map(this.stop))
       .then(() => this.#host?.release(this))
-      .finally(() => this.#guard.close());
+      .finally(() => this.#kernel.close());
     return this.#closed;
   };
+
+  /**
+   * Lets no program of the node begin until the result is disposed of.
+   * @internal
+   */
+  switchOff(node: string): Disposable {
+    this.#withoutPower.add(node);
+    return { [Symbol.dispose]: () => void this.#withoutPower.delete(node) };
+  }
 
   #pathOf(node: string): string {
     if (!/^\w[\w.:@-]*$/.test(node)) throw new Error(`${JSON.stringify(node)} cannot name the folder of a node`);
@@ -236,18 +235,17 @@ export class Processes implements Resource {
     node: string,
     program: string,
     args: readonly string[],
-    streams: readonly ['ignore' | 'pipe', 'pipe' | number, 'pipe' | number],
+    streams: Spawn['streams'],
     options: ProgramOptions,
   ): ChildProcess {
+    if (this.#withoutPower.has(node)) throw new Error(`${node} has no power`);
     const cwd = this.folder(node);
     const { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG } = process.env;
     const env = { PATH, LD_LIBRARY_PATH, JAVA_HOME, LANG, HOME: cwd, TMPDIR: cwd, ...options.env };
     noteSecrets(env ?? {}, args);
-    const user = options.unprivileged && process.getuid?.() === 0 ? this.#giveToNobody(cwd) : {};
-    const spawn = ({ group: gid = user.gid, wrapper = [] }: Launching = {}): ChildProcess => {
-      const [first = program, ...rest] = [...wrapper, locate(program, env.PATH), ...args];
-      return this.#guard.spawn(first, rest, streams, { cwd, env, ...user, gid });
-    };
+    const user = options.unprivileged && this.#kernel.isRoot ? this.#giveToNobody(cwd) : undefined;
+    const spawn = (launching: Launching = {}): ChildProcess =>
+      this.#kernel.spawn({ ...launching, node, program, args, cwd, env, streams, log: `${cwd}.log`, user });
     const launched = {
       name: program,
       args,
@@ -260,10 +258,10 @@ export class Processes implements Resource {
     return child.on('exit', () => this.#running.delete(child));
   }
 
-  #giveToNobody(folder: string): SpawnOptions {
+  #giveToNobody(folder: string): number {
     chmodSync(this.root, 0o711);
     chownTree(folder);
-    return { uid: NOBODY, gid: NOBODY };
+    return NOBODY;
   }
 
   #childrenOf(node: string): readonly ChildProcess[] {
@@ -286,23 +284,13 @@ export class Processes implements Resource {
     if (this.#servers.get(node) !== child) return;
     this.#servers.delete(node);
     const folder = this.#pathOf(node);
-    if (child.exitCode === 0 && killDaemons(folder, child.pid)) this.#daemons.add(child);
+    if (child.exitCode === 0 && this.#kernel.killDaemons(folder, child)) this.#daemons.add(child);
     const cause = this.#daemons.has(child) ? DAEMONIZED : how;
-    this.#crashes.set(node, `${node} ${cause}${lastLines(tailOf(`${folder}.log`))}`);
+    this.#crashes.set(node, `${node} ${cause}${lastLines(this.#kernel.tailOfLog(`${folder}.log`))}`);
   }
 }
 
 const isPiped = (child: ChildProcess): child is PipedProcess => Boolean(child.stdin && child.stdout);
-
-const idsOf = (children: readonly ChildProcess[]): readonly number[] => children.flatMap(({ pid }) => pid ?? []);
-
-/** Kills programs with all that they have started, and waits until they have ended. */
-export async function kill(children: readonly ChildProcess[]): Promise<void> {
-  const running = children.filter(isRunning);
-  const exits = running.map((child) => once(child, 'exit'));
-  // A worker that outlives its parent still holds the port or the lock that the next start needs.
-  await Promise.all([...exits, untilAll('ended', await signalTogether(idsOf(running), 'SIGKILL'))]);
-}
 
 /** Follows no symbolic link: its target is not the node's. */
 function chownTree(path: string, isFolder = true): void {

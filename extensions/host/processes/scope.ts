@@ -42,11 +42,14 @@ const current = shared('scope', new AsyncLocalStorage<Scope>());
 
 /** Collects the resources of one driver, so that the kit can close them even if the driver throws or hangs. */
 export class Scope implements Resource {
+  private readonly host: Host | undefined;
   // A second copy of this class could not read fields with a `#`.
   private readonly resources: Resource[] = [];
   private isClosed = false;
 
-  constructor(private readonly host?: Host) {}
+  constructor(host?: Host) {
+    this.host = host;
+  }
 
   /** That of the scope in which the caller runs. */
   static host(): Host | undefined {

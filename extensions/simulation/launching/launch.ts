@@ -49,11 +49,9 @@ async function launchBy(
   env: NodeJS.ProcessEnv,
   { folder, logFiles }: SupervisorFiles,
 ): Promise<Launched> {
-  // From the sources the process needs the same loader as this one.
-  const loader = supervisorProgram.endsWith('.ts') ? ['--import', 'tsx'] : [];
   // With the frontend's home in the same folder, the kit removes it even if the supervisor is killed.
   const paths = [folder, ...logFiles, folder];
-  const [program = '', ...words] = [...confinement, process.execPath, ...loader, supervisorProgram, ...paths];
+  const [program = '', ...words] = [...confinement, process.execPath, supervisorProgram, ...paths];
   const log = openSync(logFiles[1], 'a');
   // Detached, since an interrupt from the keyboard goes to all processes of the terminal's group, and the kit still needs it then.
   const child = spawn(program, words, {

@@ -117,31 +117,14 @@ test('a flaw that needs no fault is not blamed on the fault that came before it'
   expect(findings).toMatchObject([{ failure: { message: expect.stringMatching(/^snapshot s\d+ was lost/) } }]);
 });
 
-test('ordinary nights come first, then each fault before any sweep, and the certificate tells what happened', {
+test('ordinary nights come first, then each fault, and the certificate tells what happened', {
   tags: 'long',
 }, async () => {
   const { summaries = [], caught } = await check(() => memoryBackups('controlled', 'keeps three'));
   const names = summaries.map(({ name = '' }) => name);
   expect(names.slice(0, 3)).toEqual(['night after night', 'uploads are denied', 'the source is missing']);
-  const before = names
-    .slice(
-      0,
-      names.findIndex((name) => /in turn/.test(name)),
-    )
-    .join();
-  for (const fault of [
-    'uploads',
-    'read',
-    'missing',
-    'kill',
-    'refuse',
-    'lose',
-    'second run',
-    'pages',
-    'neighbour',
-    'deletions',
-  ])
-    expect(before).toContain(fault);
+  for (const fault of ['read', 'kill', 'refuse', 'lose', 'second run', 'pages', 'neighbour', 'deletions'])
+    expect(names.join()).toContain(fault);
   expect(caught.join('\n')).toContain(
     'the job was killed at 5 of 5 requests, and each time at least 3 backups could be restored',
   );

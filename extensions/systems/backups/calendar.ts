@@ -6,9 +6,10 @@
 import { hasGainedDigit, runsToNextDigit } from './checks/counter.ts';
 import { Runs } from './checks/runs.ts';
 import { NIGHTS } from './goals.ts';
-import { AROUND_NEW_MONTH, daysToExpiry, monthOf, WEEK } from './retention.ts';
-import { isOffered, type NightlyFault, nightlyFaults } from './steps.ts';
+import { AROUND_NEW_MONTH, daysToExpiry, monthOf, WEEK, weekOf } from './retention.ts';
+import { type CalendarBoundary, isOffered, type NightlyFault, nightlyFaults } from './steps.ts';
 import type { WatchedStore } from './store.ts';
+import { nextClockChange, type Zone } from './times.ts';
 
 /** The most runs that are spent to let a counter gain a digit. */
 const MOST_RUNS_FOR_COUNTER = 100;
@@ -19,6 +20,12 @@ const aroundNewYear = { before: 5, nights: 7 };
 /** The most weeks in a row in which the job runs each night. */
 const MOST_WEEKS = 5;
 
+/**
+ * The nights of `around`, counted from the first day after the boundary. They are fewer than a week, since a whole week
+ * obliges a job to a weekly backup, which it may make on a later day that the next leap would skip.
+ */
+const AROUND = [-2, -1, 0, 1];
+
 /** A job may keep two periods more than it promises, and give up one to make room. The period after those decides. */
 const SPARE_PERIODS = 4;
 
@@ -27,8 +34,32 @@ function inRow(nights: number, beforeFirst = 1): readonly number[] {
   return Array.from({ length: nights }, (_, nth) => (nth === 0 ? beforeFirst : 1));
 }
 
+/** The first day of the next such month of the year, from 0. */
+function nextMonthNamed(month: number, day: number): number {
+  return monthOf(day, ((month + 11 - new Date(day * 86_400_000).getUTCMonth()) % 12) + 1).first;
+}
+
+/** The first day after the next such boundary. In UTC the clock never changes, and any night will do. */
+function dayAfter(boundary: CalendarBoundary, day: number, zone: Zone | undefined): number {
+  switch (boundary) {
+    case 'week':
+      return weekOf(day).last + 1;
+    case 'month':
+      return monthOf(day).last + 1;
+    case 'February':
+      return nextMonthNamed(2, day);
+    case 'year':
+      return nextMonthNamed(0, day);
+    case 'clock change':
+      return zone === undefined ? day + 1 : nextClockChange(day, zone);
+  }
+}
+
 /** Chooses the days on which a job runs. */
 export class Calendar {
+  private readonly store: WatchedStore;
+  private readonly runAfter: (days: number) => Promise<void>;
+  private readonly failAfter: (days: number, fault: NightlyFault) => Promise<void>;
   readonly #runs: Runs;
 
   /**
@@ -36,10 +67,13 @@ export class Calendar {
    * @param failAfter lets so many days pass, and runs the job once with a fault.
    */
   constructor(
-    private readonly store: WatchedStore,
-    private readonly runAfter: (days: number) => Promise<void>,
-    private readonly failAfter: (days: number, fault: NightlyFault) => Promise<void>,
+    store: WatchedStore,
+    runAfter: (days: number) => Promise<void>,
+    failAfter: (days: number, fault: NightlyFault) => Promise<void>,
   ) {
+    this.store = store;
+    this.runAfter = runAfter;
+    this.failAfter = failAfter;
     this.#runs = store.run.view(Runs);
   }
 
@@ -60,6 +94,27 @@ export class Calendar {
     while (!hasGainedDigit(ids) && isNear(runsToNextDigit(ids.slice(firstId)))) await this.runAfter(1);
     do await this.runAfter(1);
     while (driver.firstDay !== undefined && repository.finished < NIGHTS);
+  }
+
+  /** @param run lets so many days pass, and runs the job under the faults that are in force. */
+  async around(
+    boundary: CalendarBoundary,
+    zone: Zone | undefined,
+    run: (days: number) => Promise<void>,
+  ): Promise<void> {
+    // At least one night is skipped, so that these do not make a week with earlier ones.
+    const first = dayAfter(boundary, this.#today + 3, zone);
+    for (const night of AROUND) if (this.#today < first + night) await run(first + night - this.#today);
+  }
+
+  /**
+   * Lets runs fail from the next night on, while backups that must stay grow old. After a week, or once all snapshots
+   * could have been replaced, each run comes twice as late as the last, since years of nights would take too long.
+   */
+  async failFor(days: number, fault: NightlyFault): Promise<void> {
+    const nights = [...inRow(Math.min(days, Math.max(WEEK, this.store.repository.retention.outageRuns)))];
+    for (let passed = nights.length; passed < days; passed *= 2) nights.push(Math.min(passed, days - passed));
+    await this.#fail(fault, nights);
   }
 
   /**

@@ -34,6 +34,7 @@ const IDLE_DAYS = 100;
 
 /** A job that the kit runs by `backup`. Between two runs the store is at rest, so few checks need a deadline. */
 export class CalledJob implements Job {
+  readonly store: WatchedStore;
   readonly runs: Runs;
   /** Whether its requests come from a process that the kit can kill. */
   isProcess: boolean;
@@ -48,7 +49,8 @@ export class CalledJob implements Job {
   /** The faults that the job has waited out. */
   readonly #waitedOut = new Set<string>();
 
-  constructor(readonly store: WatchedStore) {
+  constructor(store: WatchedStore) {
+    this.store = store;
     this.#run = store.run;
     this.#driver = store.driver;
     this.runs = store.run.view(Runs);
@@ -146,8 +148,10 @@ export class CalledJob implements Job {
     const fault = disturbance?.do === 'breakSource' ? disturbance.fault : undefined;
     const version =
       driver.renewSource && (await this.#run.call('renewSource', () => driver.renewSource?.(days, fault)));
+    const at = driver.beganAt?.();
     observed.run.record(this.#run, {
       days,
+      ...(at && { at }),
       ...(version !== undefined && { version }),
       ...(disturbance && { disturbance }),
     });

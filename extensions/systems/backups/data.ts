@@ -67,8 +67,15 @@ export type DatabaseObject = (typeof databaseObjects)[number];
 
 /** A change of the source. One that does not fit the source or its present state does nothing. */
 export type SourceChange =
-  | { readonly is: 'file'; readonly path: string; readonly bytes: number; readonly mode?: string }
-  | { readonly is: 'link' | 'folder' | 'edit' | 'delete'; readonly path: string }
+  | {
+      readonly is: 'file';
+      readonly path: string;
+      readonly bytes: number;
+      readonly mode?: string;
+      readonly secondsAgo?: number;
+    }
+  | { readonly is: 'edit'; readonly path: string; readonly secondsAgo?: number }
+  | { readonly is: 'link' | 'folder' | 'delete'; readonly path: string }
   | { readonly is: 'rename'; readonly path: string; readonly to: string }
   | { readonly is: 'files'; readonly path: string; readonly count: number }
   | { readonly is: 'age'; readonly days: number }
@@ -86,17 +93,29 @@ export type NightlyChanges = readonly (readonly SourceChange[])[];
 /** From this size on, a file counts as large. */
 export const LARGE_BYTES = 3_000_000;
 
-/** A relative path that never climbs, since the kit writes there. */
+/**
+ * A change is dated after the run before it, which is at least 21 hours back. A sound job may select files by the time of
+ * their last change of status, which the kit cannot move. A writer's clock may also be ahead.
+ */
+const SECONDS_AGO = { min: -3600, max: 20 * 3600 };
+const secondsAgo = optional('How long before the run it happened.', between(SECONDS_AGO.min, SECONDS_AGO.max));
+
+/** A relative path that never climbs, since the kit writes there. Many sound tools take names by the line, so it has no control character. */
 const path = matching('^(?!(.*/)?\\.{0,2}(/|$))[^\\u0000-\\u001f]+$', 250);
 
 export const changeSchema = tagged<SourceChange, 'is'>('is', {
   file: [
     'Writes a file, in place if it exists.',
-    { path, bytes: between(0, 2 ** 26), mode: optional('In octal; 644 when absent.', matching('^[4-7][0-7]{2}$')) },
+    {
+      path,
+      bytes: between(0, 2 ** 26),
+      mode: optional('In octal; 644 when absent.', matching('^[4-7][0-7]{2}$')),
+      secondsAgo,
+    },
   ],
   link: ['Makes a symbolic link to a file that never changes.', { path }],
   folder: ['Makes an empty folder.', { path }],
-  edit: ['Overwrites a file in place, and keeps its size.', { path }],
+  edit: ['Overwrites a file in place, and keeps its size.', { path, secondsAgo }],
   delete: ['Deletes a file.', { path }],
   rename: ['Gives a file another name.', { path, to: path }],
   files: ['Makes a folder with so many small files.', { path, count: between(1, 20_000) }],
@@ -238,24 +257,51 @@ function textOf(characters: string, maxLength: number): fc.Arbitrary<string> {
   return fc.array(fc.constantFrom(...characters), { minLength: 1, maxLength }).map((all) => all.join(''));
 }
 
-function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
+/** The sizes of blocks and buffers, and a byte less or more. Larger files only take longer, and `data-varied` has one. */
+const SIZES = [300, 0, 1, ...[512, 4096, 65_536, 2 ** 20].flatMap((bytes) => [bytes - 1, bytes, bytes + 1])];
+
+/** Paths, some of which a careless comparison takes for the same. */
+function randomPaths(): fc.Arbitrary<readonly string[]> {
   // A name neither ends with a space or a dot, nor has the ending of a file that jobs leave out on purpose.
   const name = fc
     .tuple(
       fc.constantFrom('', '', '.', '-'),
-      textOf("abXY01 -_'&#%+,=()[]éßЖ日😀", 6),
+      textOf('abXY01 -_\'"&#%+,=()[]$*?;\\éßЖ日😀', 6),
       fc.constantFrom('a', '.txt', '.sh'),
     )
     .map((parts) => parts.join('').trimStart());
-  const paths = fc.array(name, { minLength: 1, maxLength: 6 }).map((names) => names.join('/'));
+  const short = fc.array(name, { minLength: 1, maxLength: 6 }).map((names) => names.join('/'));
+  // The formats of tar have room for 100 and for 155 characters. Tools add some to a name for a temporary file.
+  const long = fc.constantFrom(98, 99, 100, 101, 155, 156, 200).map((length) => 'n'.repeat(length));
+  const twins = [
+    (path: string) => `${path}2`,
+    (path: string) => path.replace(/[a-z]+$/, (end) => end.toUpperCase()),
+    (path: string) => path.normalize('NFD'),
+    (path: string) => `copy/${path}`,
+  ];
+  const paths = fc.array(fc.oneof({ weight: 6, arbitrary: short }, long), { minLength: 2, maxLength: 4 });
+  return fc.tuple(paths, fc.constantFrom(...twins)).map(([all, twinOf]) => [...all, ...all.slice(0, 1).map(twinOf)]);
+}
+
+function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
+  const moment = fc.oneof(fc.constantFrom(0, 1, SECONDS_AGO.min, SECONDS_AGO.max), fc.integer(SECONDS_AGO));
   // Few paths make it likely that a later change meets the file of an earlier one.
-  return fc.array(paths, { minLength: 3, maxLength: 5 }).chain((few) => {
+  return randomPaths().chain((few) => {
     const some = fc.constantFrom(...few);
-    const written = fc
-      .tuple(some, fc.constantFrom(300, 0, 1, 4096, 65_537), fc.constantFrom('644', '755', '600', '444'))
-      .map(([each, bytes, mode]) => file(each, bytes, mode));
+    const written = fc.record({
+      is: fc.constant('file' as const),
+      path: some,
+      bytes: fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...SIZES) }, fc.nat(100_000)),
+      // The job must be able to read it.
+      mode: fc.constantFrom('644', '755', '600', '444'),
+      secondsAgo: moment,
+    });
     const other = fc.oneof(
-      fc.record({ is: fc.constantFrom(...(['edit', 'delete', 'link', 'folder'] as const)), path: some }),
+      fc.record({ is: fc.constant('edit' as const), path: some, secondsAgo: moment }),
+      {
+        weight: 3,
+        arbitrary: fc.record({ is: fc.constantFrom(...(['delete', 'link', 'folder'] as const)), path: some }),
+      },
       fc.record({ is: fc.constant('rename' as const), path: some, to: some }),
     );
     const many = fc.record({
@@ -263,7 +309,9 @@ function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
       path: some,
       count: fc.integer({ min: 1001, max: 4000 }),
     });
-    const old = fc.record({ is: fc.constant('age' as const), days: fc.integer({ min: 2, max: 7000 }) });
+    // A ZIP archive has no room for a time before 1980.
+    const days = fc.oneof(fc.constantFrom(1, 7, 8, 31, 366, 15_000), fc.integer({ min: 2, max: 15_000 }));
+    const old = fc.record({ is: fc.constant('age' as const), days });
     const first = fc.oneof({ weight: 8, arbitrary: written }, old);
     // Each later run of the scenario has to save the many files again.
     return twoNights(first, fc.oneof({ weight: 20, arbitrary: other }, { weight: 10, arbitrary: written }, many));
@@ -286,6 +334,7 @@ function randomRowChanges(): fc.Arbitrary<NightlyChanges> {
   return twoNights(added, fc.oneof(added, fc.constantFrom<SourceChange>({ is: 'deleteRow' }, { is: 'null' })));
 }
 
+/** Nothing can be edited or deleted before a night has saved it. A scenario can hold several such pairs. */
 function twoNights(
   first: fc.Arbitrary<SourceChange>,
   second: fc.Arbitrary<SourceChange>,

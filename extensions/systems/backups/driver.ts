@@ -5,6 +5,7 @@
 
 import type { SystemDriver } from '../scenarios/driver.ts';
 import type { DataSort, SourceChange } from './data.ts';
+import type { RunTimes } from './times.ts';
 
 /** The requests that a store can deny. */
 export type StoreRequest = 'put' | 'delete';
@@ -95,6 +96,7 @@ export const faultNames = [
   'failed-restore',
   'lost-machine',
   'varied-data',
+  'varied-times',
 ] as const;
 
 /** One of {@link faultNames}. */
@@ -132,6 +134,10 @@ export interface RetentionPromise {
 export interface JobControls {
   /** Moves the clock by so many days, and changes the source. Gives its new version, which is the number of the day. */
   renewSource(days: number, fault?: SourceFault): Promise<number>;
+  /** Has all later runs begin at these times of day. The first zone that it gets stays. */
+  setTimes(times: RunTimes): unknown;
+  /** The local time at which the latest run has begun, once `setTimes` has been called. */
+  beganAt(): string | undefined;
   /** Has the next version, and those after it, differ by these changes. Gives false if it still has only its plain data. */
   changeData(changes: readonly SourceChange[]): unknown;
   /** The kind of source, as a job file names it. */
@@ -176,7 +182,7 @@ export interface JobControls {
   readonly judgesFirstRun: boolean;
   /** The faults that are tried only to tell the user what they cost, since sound tools do not cope with them. */
   readonly unpromised: readonly FaultName[];
-  /** What cannot or shall not be tried, with the reasons: faults and sorts of data by their names, `clock`, `fence`, `programs` and `leftovers`. */
+  /** What cannot or shall not be tried, with the reasons: faults and sorts of data by their names, `clock`, `hours`, `fence`, `programs` and `leftovers`. */
   readonly without: Readonly<Record<string, string>>;
   /** Why the job may see no day pass, if it promises to keep backups for some time and the user has not waived that check. */
   readonly agesObstacle: string;

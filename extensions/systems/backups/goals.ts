@@ -3,7 +3,7 @@
  * a refused upload, before its properties may pass. `goalsOf` chooses and orders the goals that fit a given job.
  */
 
-import type { Violation } from '../history/checker.ts';
+import { harshnesses, type Violation } from '../history/checker.ts';
 import type { FixedGoal, Step } from '../scenarios/check.ts';
 import { fixedScenario } from '../scenarios/fixedScenario.ts';
 import { changesWith, type DataTrait, dataTraits, fixedChanges, onlyValues, withoutSorts } from './data.ts';
@@ -11,6 +11,7 @@ import type { Backups, RequestFault, SourceFault } from './driver.ts';
 import { daysToExpiry, Retention } from './retention.ts';
 import { type BackupStep, faultNameOf, isOffered, storeRequests } from './steps.ts';
 import { describeStep } from './stepWords.ts';
+import { variedTimes } from './times.ts';
 
 /** So many runs cross the end of a week and, by the clock of a job file, of a year. */
 export const NIGHTS = 12;
@@ -20,37 +21,60 @@ export const ORDINARY_NIGHTS = 3;
 
 /** What a history can show. */
 export const situations = {
-  aged: 'a backup stays for as many days as were declared',
-  rotation: 'a new snapshot was finished while the store held all that it keeps',
-  put: 'an upload was refused while deletions worked',
-  delete: 'a deletion was refused while uploads worked',
-  outage: 'uploads were refused in more runs in a row than snapshots are kept',
-  unreadable: 'the job ran while a file of its source could not be read',
-  missing: 'the job ran without its source',
-  empty: 'the job ran while its source was empty',
-  unreachable: 'the job ran while its database refused connections',
-  dying: 'the database died halfway through a dump, for which the rows must be sent without compression',
-  changing: 'the source changed when the job had read a part of it',
-  'unreadable-folder': 'the job ran while a folder of its source could not be entered',
-  'linked-source': 'the job ran while its source was a symbolic link',
-  fillTemp: 'the job ran while the disk for its temporary files was full',
-  restoreLate: 'a backup was restored after months without a run',
-  loseMachine: 'the backups were restored on a new machine',
-  restore: 'a request or file operation of a restore failed',
-  ordinary: 'the job ran on several nights in a row, without a fault and with plain data',
-  changeData: 'the job saved data as people have it',
-  pages: 'a listing came in several pages',
-  neighbour: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
-  source: 'the source was compared after a run',
-  expiry:
-    'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: faked` or `clock: real`)',
-  lastDay: 'a backup was still there on its last day, and older ones had expired',
-  multipart: 'a request of a multipart upload was refused, for which the source must be large enough',
-  nights: `${NIGHTS} snapshots were finished`,
-  digit: 'the ids had no counter, or it gained a digit',
-  faced: (fault: string) => `the job ran while its source was set to have the fault "${fault}"`,
-  met: (fault: string) => `the job met the fault "${fault}"`,
-  swept: (fault: string) => `the job met the fault "${fault}" at one request after the other`,
+  aged: { id: 'backup/aged', text: 'a backup stays for as many days as were declared' },
+  rotation: { id: 'backup/rotation', text: 'a new snapshot was finished while the store held all that it keeps' },
+  put: { id: 'backup/put', text: 'an upload was refused while deletions worked' },
+  delete: { id: 'backup/delete', text: 'a deletion was refused while uploads worked' },
+  outage: { id: 'backup/outage', text: 'uploads were refused in more runs in a row than snapshots are kept' },
+  unreadable: { id: 'backup/unreadable', text: 'the job ran while a file of its source could not be read' },
+  missing: { id: 'backup/missing', text: 'the job ran without its source' },
+  empty: { id: 'backup/empty', text: 'the job ran while its source was empty' },
+  unreachable: { id: 'backup/unreachable', text: 'the job ran while its database refused connections' },
+  dying: {
+    id: 'backup/dying',
+    text: 'the database died halfway through a dump, for which the rows must be sent without compression',
+  },
+  changing: { id: 'backup/changing', text: 'the source changed when the job had read a part of it' },
+  'unreadable-folder': {
+    id: 'backup/unreadable-folder',
+    text: 'the job ran while a folder of its source could not be entered',
+  },
+  'linked-source': { id: 'backup/linked-source', text: 'the job ran while its source was a symbolic link' },
+  fillTemp: { id: 'backup/fillTemp', text: 'the job ran while the disk for its temporary files was full' },
+  restoreLate: { id: 'backup/restoreLate', text: 'a backup was restored after months without a run' },
+  loseMachine: { id: 'backup/loseMachine', text: 'the backups were restored on a new machine' },
+  restore: { id: 'backup/restore', text: 'a request or file operation of a restore failed' },
+  ordinary: {
+    id: 'backup/ordinary',
+    text: 'the job ran on several nights in a row, without a fault and with plain data',
+  },
+  changeData: { id: 'backup/changeData', text: 'the job saved data as people have it' },
+  pages: { id: 'backup/pages', text: 'a listing came in several pages' },
+  neighbour: {
+    id: 'backup/neighbour',
+    text: 'the job ran beside a neighbour with a similar prefix, for which it needs a prefix of its own',
+  },
+  source: { id: 'backup/source', text: 'the source was compared after a run' },
+  expiry: {
+    id: 'backup/expiry',
+    text: 'a snapshot expired by age: the job never deletes (say `keep: all`), or its clock cannot be moved (use $NOW, or declare `clock: faked` or `clock: real`)',
+  },
+  lastDay: { id: 'backup/lastDay', text: 'a backup was still there on its last day, and older ones had expired' },
+  multipart: {
+    id: 'backup/multipart',
+    text: 'a request of a multipart upload was refused, for which the source must be large enough',
+  },
+  nights: { id: 'backup/nights', text: `${NIGHTS} snapshots were finished` },
+  digit: { id: 'backup/digit', text: 'the ids had no counter, or it gained a digit' },
+  faced: (fault: string) => ({
+    id: `faced/${fault}`,
+    text: `the job ran while its source was set to have the fault "${fault}"`,
+  }),
+  met: (fault: string) => ({ id: `met/${fault}`, text: `the job met the fault "${fault}"` }),
+  swept: (fault: string) => ({
+    id: `swept/${fault}`,
+    text: `the job met the fault "${fault}" at one request after the other`,
+  }),
 } as const;
 
 type Goal = FixedGoal<Backups, BackupStep>;
@@ -59,6 +83,12 @@ const backup = { do: 'backup' } as const;
 const only = (id: string, name: string, ...steps: readonly BackupStep[]): Goal['scenarios'] => [
   fixedScenario(id, name, steps),
 ];
+
+/** The step that lets the runs begin at varied times, if the kit can move the job's clock. */
+function atVariedTimes(driver: Backups): readonly BackupStep[] {
+  const step = { do: 'setTimes', times: variedTimes } as const;
+  return isOffered(step, driver) ? [step] : [];
+}
 
 /** What a bad source or a bad disk can break. */
 const ofSnapshots = ['SN-2', 'SN-25', 'SP-3'];
@@ -86,7 +116,7 @@ const traitScenarios: Readonly<Record<DataTrait, string>> = {
 /** Whether the kit sees each request of each run. */
 export const isIntercepted = ({ backup, intercept }: Backups): boolean => Boolean(backup && intercept);
 
-/** One run with each fault at a request, so that even a slow job has soon met them all. The sweeps decide. */
+/** One run with each fault at a request, for a user who wants a quick look. The sweeps decide. */
 function firstTries(): readonly Goal[] {
   return [...sweptFaults, 'refuse-retries' as const].map((fault) => {
     const step = { do: 'once', fault } as const;
@@ -94,6 +124,7 @@ function firstTries(): readonly Goal[] {
       properties: ofSnapshots,
       situation: situations.met(fault),
       isOptional: true,
+      isExtra: true,
       scenarios: only(`once-${fault}`, describeStep(step), step),
     };
   });
@@ -114,8 +145,9 @@ export function milder(
   { cause }: Pick<Violation, 'cause'>,
 ): readonly BackupStep[] | undefined {
   if (!cause?.explainedBy?.includes('calm')) return undefined;
+  const times = steps.filter((step) => step.do === 'setTimes');
   const nights = steps.flatMap((step) => (step.do === 'changeData' ? ordinaryNights(step.nights.length) : []));
-  return nights.length > 0 ? nights : [{ ...backup, times: ORDINARY_NIGHTS }];
+  return [...times, ...(nights.length > 0 ? nights : [{ ...backup, times: ORDINARY_NIGHTS }])];
 }
 
 /** What a job can get wrong on every night, with data as people have it. */
@@ -124,9 +156,9 @@ function completeness(driver: Backups): readonly Goal[] {
   const { keepsAll, horizonDays, outageRuns } = new Retention(driver);
   // A job that keeps a fixed number of backups has no chains. Any other may make a full backup once a week.
   const chain = keepsAll || horizonDays > 0 ? 7 : Math.min(7, keepAtMost - keep + 1);
-  const goal = (id: string, name: string, step: BackupStep & { do: 'changeData' | 'loseMachine' }): Goal => ({
-    properties: step.do === 'changeData' ? ofSnapshots : ['SN-2', 'SP-3'],
-    situation: situations[step.do],
+  const goal = (id: string, name: string, step: BackupStep): Goal => ({
+    properties: ofSnapshots,
+    situation: situations.changeData,
     scenarios: only(id, name, step),
   });
   const ofTraits = dataTraits.flatMap((trait) => {
@@ -142,16 +174,21 @@ function completeness(driver: Backups): readonly Goal[] {
     ...(hasSample
       ? [goal('data-sample', 'the data has the sample', { do: 'changeData', nights: [[{ is: 'sample' }], []] })]
       : []),
-    goal('lost-machine', 'the machine is lost', { do: 'loseMachine' }),
   ];
 }
+
+const lostMachine: Goal = {
+  properties: ['SN-2', 'SP-3'],
+  situation: situations.loseMachine,
+  scenarios: only('lost-machine', 'the machine is lost', { do: 'loseMachine' }),
+};
 
 /** Nights in a row with plain data and without a fault, across the ends of a week, a month and a year. */
 function nightAfterNight(driver: Backups): readonly Goal[] {
   const nights = {
     properties: ['SN-1', 'SN-2'],
     isOptional: true,
-    scenarios: only('nights', 'night after night', { do: 'nights', until: 3 }),
+    scenarios: only('nights', 'night after night', ...atVariedTimes(driver), { do: 'nights', until: 3 }),
   };
   return [
     // An optional scenario is skipped once a property has failed, but this one may name the cause of that failure.
@@ -162,21 +199,23 @@ function nightAfterNight(driver: Backups): readonly Goal[] {
   ];
 }
 
-function retentionGoals(driver: Backups): readonly Goal[] {
-  const { horizonDays, isTiered } = new Retention(driver);
-  const rotation = only('rotation', 'a rotation', backup);
-  const calendar = only('calendar', 'weeks and months pass', { do: 'calendar' });
-  const hasCalendar = isTiered && daysToExpiry(driver) > 0;
+/** A job with tiers shows by its calendar that backups expire. Any other does so by a rotation. */
+function hasCalendar(driver: Backups): boolean {
+  return new Retention(driver).isTiered && daysToExpiry(driver) > 0;
+}
+
+function declaredCalendar(driver: Backups): readonly Goal[] {
+  const scenarios = only('calendar', 'weeks and months pass', ...atVariedTimes(driver), { do: 'calendar' });
+  return hasCalendar(driver) ? [{ properties: ['SN-4', 'SN-2'], situation: situations.expiry, scenarios }] : [];
+}
+
+function rotations(driver: Backups): readonly Goal[] {
+  const scenarios = only('rotation', 'a rotation', backup);
+  const situation = new Retention(driver).horizonDays > 0 ? situations.expiry : situations.rotation;
   return [
-    { properties: ['SN-1', 'SP-3'], situation: situations.rotation, scenarios: rotation },
-    ...(driver.sourceDamage ? [{ properties: ['SP-10'], situation: situations.source, scenarios: rotation }] : []),
-    hasCalendar
-      ? { properties: ['SN-4', 'SN-2'], situation: situations.expiry, scenarios: calendar }
-      : {
-          properties: ['SN-4'],
-          situation: horizonDays > 0 ? situations.expiry : situations.rotation,
-          scenarios: rotation,
-        },
+    { properties: ['SN-1', 'SP-3'], situation: situations.rotation, scenarios },
+    ...(driver.sourceDamage ? [{ properties: ['SP-10'], situation: situations.source, scenarios }] : []),
+    ...(hasCalendar(driver) ? [] : [{ properties: ['SN-4'], situation, scenarios }]),
   ];
 }
 
@@ -253,7 +292,7 @@ function surroundings(driver: Backups): readonly Goal[] {
   });
   return [
     fullTemp('temp-small', 'temporary files run out of room', 4096),
-    fullTemp('temp-full', 'temporary files have no room', 0),
+    { ...fullTemp('temp-full', 'temporary files have no room', 0), isExtra: true },
     {
       properties: ['SN-2', 'SP-3'],
       situation: situations.restoreLate,
@@ -304,7 +343,7 @@ function sweeps(driver: Backups): readonly Goal[] {
   ];
   return [
     ...sweptFaults.map((fault) => sweep(fault, fault, { do: 'sweep', fault }, isOptional(fault))),
-    ...(driver.killRun ? ofJobFiles : []),
+    ...(driver.killRun ? ofJobFiles.map((goal) => ({ ...goal, isExtra: true })) : []),
   ];
 }
 
@@ -315,28 +354,30 @@ function undecidableFor(driver: Backups): readonly string[] {
 }
 
 /**
- * The goals for a job, in the order of their importance. Ordinary nights come first, so that neither data nor a fault is
- * blamed for a loss of every night. Where the kit lets no days pass, they serve only a counter, and come last.
+ * The goals for a job, in the order of their importance. What needs no fault comes first, so that no fault is blamed for
+ * a loss of every night. Where the kit lets no days pass, nights serve only a counter, and come last.
  */
 export function goalsOf(driver: Backups): readonly Goal[] {
   const undecidable = undecidableFor(driver);
   const isAboutCleanUp = ({ properties: [first = ''] }: Goal): boolean => undecidable.includes(first);
   const bad = badSources(driver);
-  const isOfEmptySource = ({ situation }: Goal): boolean => situation === situations.faced('empty');
+  const isOfEmptySource = ({ situation }: Goal): boolean => situation.id === situations.faced('empty').id;
   const ownsClock = driver.renewSource !== undefined;
   const all = [
     ...(ownsClock ? nightAfterNight(driver) : []),
+    ...declaredCalendar(driver),
+    ...(ownsClock ? [] : rotations(driver)),
+    ...completeness(driver),
     outage(driver),
     ...bad.filter((goal) => !isOfEmptySource(goal)),
-    ...completeness(driver),
+    lostMachine,
     ...firstTries(),
     // Hardly any script is safe from an empty source, so that finding must not stand before rarer ones.
     ...bad.filter(isOfEmptySource),
     ...sweeps(driver),
     ...surroundings(driver),
     ...deniedDeletions(driver),
-    ...retentionGoals(driver),
-    ...(ownsClock ? [] : nightAfterNight(driver)),
+    ...(ownsClock ? rotations(driver) : nightAfterNight(driver)),
   ];
   const offered = all
     .filter((goal) => !isAboutCleanUp(goal) && goal.scenarios[0]?.steps.every((step) => isOffered(step, driver)))
@@ -344,10 +385,28 @@ export function goalsOf(driver: Backups): readonly Goal[] {
   return [...unreachableAges(driver), ...offered];
 }
 
-/** The fault that a fixed scenario is about. */
-export function faultOf([step]: readonly BackupStep[]): string {
+/** The steps that bring no fault. The calendar has some runs that fail. */
+const faultless: readonly BackupStep['do'][] = [
+  'backup',
+  'allow',
+  'nights',
+  'nightsAround',
+  'setTimes',
+  'change',
+  'changeData',
+];
+
+/** That of the harshest fault among some steps. */
+export function harshnessOf(steps: readonly BackupStep[]): number {
+  if (steps.some((step) => 'fault' in step && step.fault === 'power')) return harshnesses.power;
+  return steps.every((step) => faultless.includes(step.do)) ? harshnesses.none : harshnesses.other;
+}
+
+/** The fault that a fixed scenario is about. Each without a fault has a name of its own, so that none waits for a second round. */
+export function faultOf(steps: readonly BackupStep[]): string {
+  const step = steps.find((each) => each.do !== 'setTimes');
   if (step === undefined) return '';
-  if (step.do === 'nights') return 'none';
+  if (step.do === 'calendar' || faultless.includes(step.do)) return JSON.stringify(step);
   if ('request' in step) return step.request === 'put' ? 'outage' : 'denied deletions';
   return 'fault' in step ? step.fault : (faultNameOf(step) ?? '');
 }

@@ -35,6 +35,9 @@ const unserved: Served = { status: 0, changed: [] };
 
 /** One for each run. */
 export class Interception {
+  private readonly run: Run;
+  private readonly job: JobHandle;
+  private readonly disturbance: Disturbance | undefined;
   /** When the latest request has arrived, as `performance.now()` counts. */
   latestMs = 0;
   #count = 0;
@@ -43,11 +46,11 @@ export class Interception {
   #isLifted = false;
   readonly #serving: Promise<unknown>[] = [];
 
-  constructor(
-    private readonly run: Run,
-    private readonly job: JobHandle,
-    private readonly disturbance: Disturbance | undefined,
-  ) {}
+  constructor(run: Run, job: JobHandle, disturbance: Disturbance | undefined) {
+    this.run = run;
+    this.job = job;
+    this.disturbance = disturbance;
+  }
 
   readonly take: Interceptor = (request) => {
     const serving = this.#serve(request);

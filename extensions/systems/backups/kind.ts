@@ -7,22 +7,24 @@ import type { Kind } from '../scenarios/kind.ts';
 import { checks } from './checks/index.ts';
 import { omissibleSorts } from './data.ts';
 import type { Backups } from './driver.ts';
-import { faultOf, goalsOf, isIntercepted, milder } from './goals.ts';
+import { faultOf, goalsOf, harshnessOf, isIntercepted, milder } from './goals.ts';
+import { repertoires } from './repertoire.ts';
 import { daysToExpiry } from './retention.ts';
 import { BackupSession } from './session.ts';
-import { type BackupStep, lackingFor, randomStep, simplerSteps, stepSchema } from './steps.ts';
+import { type BackupStep, lackingFor, simplerSteps, stepSchema } from './steps.ts';
 import { describeStep } from './stepWords.ts';
 
 const omissions = new Map([
   ...omissibleSorts.map((sort) => [sort, `data of the sort "${sort}"`] as const),
   ['clock', 'which backups stay and go by their age'],
+  ['hours', 'runs at other hours, and changes of the clock'],
   ['fence', "keeping the job from this machine's network and files"],
   ['programs', 'a second run between two programs of the first, and a full disk during a restore'],
   ['leftovers', 'the clean-up of remains that belong to no listed snapshot'],
 ]);
 
 /** These leave out no fault: each is data that the job does not promise, or a check that needs a further command. */
-const withoutFault: readonly string[] = [...omissibleSorts, 'leftovers'];
+const withoutFault: readonly string[] = [...omissibleSorts, 'hours', 'leftovers'];
 
 function titleOf(name: string): string {
   return omissions.get(name) ?? `the fault "${name}"`;
@@ -46,7 +48,6 @@ function skipped(driver: Backups): readonly string[] {
 function notTried(driver: Backups): readonly string[] {
   const { renewSource, faults, storesFiles } = driver;
   return [
-    ...skipped(driver),
     !renewSource && 'an unreadable source, a neighbour and expiry by age (they need a job file)',
     daysToExpiry(driver) > 0 &&
       !storesFiles &&
@@ -75,6 +76,8 @@ export const backups: Kind<Backups, BackupStep> = {
     overlaps: 'boolean?',
     sweepMs: 'count?',
     renewSource: 'function?',
+    setTimes: 'function?',
+    beganAt: 'function?',
     changeData: 'function?',
     source: 'string?',
     service: 'string?',
@@ -113,12 +116,11 @@ export const backups: Kind<Backups, BackupStep> = {
     ...(keepAtMost < keep ? ['keepAtMost must not be less than keep'] : []),
   ],
   lacking: lackingFor,
-  runs: 3,
-  maxSteps: 6,
   goals: goalsOf,
   faultOf,
-  steps: randomStep,
+  repertoires,
   simpler: simplerSteps,
+  harshnessOf,
   milder,
   describe: describeStep,
   notTried,

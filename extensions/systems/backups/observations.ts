@@ -24,6 +24,8 @@ export interface RunBegins {
   readonly version?: number;
   /** How far the clock was moved. */
   readonly days: number;
+  /** The local time of its start, if that varies. */
+  readonly at?: string;
   readonly disturbance?: BackupStep;
 }
 
@@ -79,9 +81,14 @@ const point = record({ row: natural, request: words, example: words, fault: word
 export const observed = {
   run: observation(
     'run',
-    open<RunBegins>({ version: optional(natural), days: natural, disturbance: optional(stepSchema) }),
-    ({ days, disturbance }) =>
-      `${days > 1 ? `after ${days} days without a run, ` : ''}${describeStep(disturbance ?? { do: 'backup' })}`,
+    open<RunBegins>({
+      version: optional(natural),
+      days: natural,
+      at: optional(words),
+      disturbance: optional(stepSchema),
+    }),
+    ({ days, at, disturbance }) =>
+      `${days > 1 ? `after ${days} days without a run, ` : ''}${at ? `at ${at}, ` : ''}${describeStep(disturbance ?? { do: 'backup' })}`,
   ),
   request: observation(
     'request',

@@ -9,7 +9,7 @@ import { Stopped } from '../history/run.ts';
 import type { ComparedSnapshot, Interceptor, JobRequest, TriedRestore } from './driver.ts';
 import { formOf } from './interception.ts';
 import { observed } from './observations.ts';
-import { pointsOf, requiredTries } from './points.ts';
+import { type Point, pointsOf, requiredTries } from './points.ts';
 import type { FailRestore } from './steps.ts';
 import type { WatchedStore } from './store.ts';
 import { isRefused } from './strikes.ts';
@@ -18,28 +18,38 @@ import { surplusOf } from './sweeps.ts';
 /** So many points are tried however many the restore has. */
 const CERTAIN_POINTS = 6;
 
+function stepAt({ like, at, needsRoom }: Point): FailRestore {
+  return { do: 'failRestore', fault: needsRoom ? 'full-disk' : 'refuse-retries', like, at };
+}
+
 /** Faults in the restores of a job file. */
 export class RestoreSweeps {
+  private readonly store: WatchedStore;
   readonly #newest: ComparedSnapshot | undefined;
 
-  constructor(private readonly store: WatchedStore) {
+  constructor(store: WatchedStore) {
+    this.store = store;
     this.#newest = store.repository.restorable.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0))[0];
   }
 
   async sweep(): Promise<void> {
     const { run, driver } = this.store;
-    const seen: JobRequest[] = [];
-    await this.#restore((request) => request.serve('pass').then(() => seen.push(request) > 0));
-    const points = pointsOf(seen.map((request, nth) => ({ ...request, number: nth + 1 })));
+    const points = await this.#points();
     const count = Math.max(CERTAIN_POINTS, requiredTries(points.length, true) / 2);
     const hasTimeForMore = surplusOf(driver);
     // A script more often overlooks a failure when most of the data is there already.
-    for (const [nth, { like, at, needsRoom }] of eachFormFirst(points.toReversed(), (point) => point.like).entries()) {
+    for (const [nth, point] of eachFormFirst(points.toReversed(), ({ like }) => like).entries()) {
       if (nth >= count && !hasTimeForMore()) return;
-      const step = { do: 'failRestore', fault: needsRoom ? 'full-disk' : 'refuse-retries', like, at } as const;
+      const step = stepAt(point);
       observed.standsFor.record(run, [step]);
       await this.interrupt(step);
     }
+  }
+
+  async interruptAfter(percent: number): Promise<void> {
+    const points = await this.#points();
+    const point = points[Math.floor((points.length * percent) / 100)];
+    if (point) await this.interrupt(stepAt(point));
   }
 
   async interrupt({ fault, like, at }: FailRestore): Promise<void> {
@@ -68,6 +78,13 @@ export class RestoreSweeps {
       : (result.problem ?? (result.version !== version && 'it gives another backup'));
     observed.restore.record(run, { id, fault, text: hit.text, hasFailed, ...(problem && { problem }) });
     if (driver.unlock) await run.attempt('unlock', () => driver.unlock?.());
+  }
+
+  /** Those of a restore without a fault. */
+  async #points(): Promise<readonly Point[]> {
+    const seen: JobRequest[] = [];
+    await this.#restore((request) => request.serve('pass').then(() => seen.push(request) > 0));
+    return pointsOf(seen.map((request, nth) => ({ ...request, number: nth + 1 })));
   }
 
   async #restore(interceptor: Interceptor): Promise<TriedRestore | undefined> {

@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest';
+import { sumOf } from '../../../model/util/lists.ts';
+import { sample } from '../../../properties/fastCheck.ts';
+import { harshnesses } from '../history/checker.ts';
+import { SystemTarget } from '../runner/target.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import { Denials } from './denials.ts';
 import type { Backups, RetentionPromise } from './driver.ts';
+import { repertoires } from './repertoire.ts';
 import { monthOf } from './retention.ts';
+import type { BackupStep } from './steps.ts';
 
 /** Chooses the days whose snapshots stay. They are given with the newest first. */
 type Policy = (days: readonly number[], today: number) => readonly number[];
@@ -184,8 +191,50 @@ test('the failing nights of the calendar are not blamed for a loss months later'
   expect(findings[0]?.failure.kind).toContain('without any fault');
 });
 
+test('the declared calendar comes before any scenario of a fault', { tags: 'long' }, async () => {
+  const { summaries = [] } = await check(jobWith(weeks, daily, lastOf(isoWeek, 4)));
+  expect(summaries.slice(0, 2).map(({ caseId }) => caseId)).toEqual(['nights', 'calendar']);
+});
+
+test.for([
+  ['that needs no fault has none', jobWith({ keepDaily: 7 }, newest(3)), harshnesses.none],
+  ['in a failing night has that of a fault', failingJob(weeks, byAges, byAges), harshnesses.other],
+  [
+    'months after failing nights has it too',
+    jobWith(tiers, daily, lastOf(isoWeek, 4), lastOf(month, 10)),
+    harshnesses.other,
+  ],
+] as const)('of all harshnesses, a loss %s', { tags: 'long' }, async ([, open, harshness]) => {
+  expect((await check(open, { bail: true })).findings[0]?.failure.harshness).toBe(harshness);
+});
+
 test('random scenarios have nights that fail', { tags: 'long' }, async () => {
   const open = failingJob({}, newest(1), startingOver(isFirstOfMonth));
   const { findings } = await check(open, { scenarios: ['rotation'], runs: 30, seed: 1, bail: true });
-  expect(findings[0]?.scenario.steps).toMatchObject([{ do: 'failingNights' }]);
+  expect(findings[0]?.failure.message).toContain('no backup can be restored');
+  expect(findings[0]?.scenario.steps.length).toBeLessThanOrEqual(2);
+});
+
+test('random scenarios let runs fail for one day, and for as long as the longest tier reaches', () => {
+  const open = jobWith(tiers, byPeriods);
+  const [{ faults }] = repertoires(open());
+  const drawn = faults.flatMap(({ steps }) => sample(steps, { seed: 1, numRuns: 200 }));
+  const lengths = drawn.flatMap(({ begin: [step] }) => (step?.do === 'failingNights' ? (step.days ?? []) : []));
+  expect([Math.min(...lengths), Math.max(...lengths)]).toEqual([1, 12 * 31 + 1]);
+});
+
+test('runs that fail for a year begin with a week of nights, and end on its last day', async () => {
+  const pauses: number[] = [];
+  const job = jobWith(tiers, byPeriods)();
+  const renewSource: Backups['renewSource'] = async (days, fault) => {
+    if (fault !== undefined) pauses.push(days);
+    return (await job.renewSource?.(days, fault)) ?? 0;
+  };
+  const steps: readonly BackupStep[] = [{ do: 'failingNights', fault: 'missing', days: 365 }];
+  const { violations } = await inFakeTime(async () => {
+    const target = await SystemTarget.open(() => ({ ...job, renewSource }));
+    const scenario = { system: 'backups', steps };
+    return target.run(scenario, { purpose: 'search', isOver: () => false }).finally(() => target.close());
+  });
+  expect([violations, pauses.slice(0, 7), sumOf(pauses)]).toEqual([[], [1, 1, 1, 1, 1, 1, 1], 365]);
 });

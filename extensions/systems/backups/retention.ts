@@ -29,7 +29,8 @@ const DAY_MS = 86_400_000;
 /** Names with two digits for the year go wrong in 2100, so the clock stops leaping after so many days. */
 const LONGEST_CALENDAR = 24_000;
 
-function weekOf(day: number): CalendarPeriod {
+/** The week of a day, from Monday to Sunday. */
+export function weekOf(day: number): CalendarPeriod {
   // 1970 began on a Thursday.
   const first = day - ((day + 3) % 7);
   return { first, last: first + 6 };

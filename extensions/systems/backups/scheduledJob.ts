@@ -5,10 +5,13 @@ import type { WatchedStore } from './store.ts';
 
 /** A job that runs by itself. The kit watches its store. */
 export class ScheduledJob implements Job {
-  constructor(
-    readonly store: WatchedStore,
-    readonly intervalMs: number,
-  ) {}
+  readonly store: WatchedStore;
+  readonly intervalMs: number;
+
+  constructor(store: WatchedStore, intervalMs: number) {
+    this.store = store;
+    this.intervalMs = intervalMs;
+  }
 
   async runOnce(): Promise<void> {
     const { store, intervalMs } = this;

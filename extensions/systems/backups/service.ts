@@ -3,6 +3,7 @@
  * only the few scenarios that containers allow. Each restore there costs a start of the database.
  */
 
+import type { Situation } from '../../../engine/search/index.ts';
 import type { FixedGoal } from '../scenarios/check.ts';
 import { fixedScenario } from '../scenarios/fixedScenario.ts';
 import type { Kind } from '../scenarios/kind.ts';
@@ -19,7 +20,7 @@ type Goal = FixedGoal<Backups, BackupStep>;
 /** The properties that are checked. Clean-up needs a moved clock, and neighbours need a watched store. */
 const PROMISES = ['SN-2', 'SN-25', 'SP-3', 'SN-1'];
 
-function goal(id: string, name: string, situation: string, step: BackupStep): Goal {
+function goal(id: string, name: string, situation: Situation, step: BackupStep): Goal {
   // Only a fault that interrupts the job is certain to be followed by a further run.
   const isInterrupted = step.do === 'interrupt' && step.fault !== 'full-disk';
   const properties = PROMISES.filter((promise) => promise !== 'SN-1' || isInterrupted);
@@ -103,7 +104,6 @@ function skipped(driver: Backups): readonly string[] {
 
 function notTried(driver: Backups): readonly string[] {
   return [
-    ...skipped(driver),
     ...(driver.keepDays === undefined ? ['backups that are old enough to expire (add keepDays to backup)'] : []),
     'a moved clock, and so whether old backups are ever deleted (containers share the clock of their machine)',
     'faults at each file operation of the backup, overlapping runs, and varied data (they need a job file)',
@@ -121,7 +121,7 @@ export const serviceBackups: Kind<Backups, BackupStep> = {
     { properties: [], checker: () => lostDisk },
     { properties: [], checker: () => lastDay },
   ],
-  runs: 0,
+  repertoires: () => [{ length: 0, runs: 0, operations: [], faults: [], interruptions: [], mostAtOnce: 1 }],
   goals: goalsOf,
   notTried,
   skipped,

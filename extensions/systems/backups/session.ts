@@ -8,7 +8,7 @@ import type { Session } from '../scenarios/kind.ts';
 import { Calendar } from './calendar.ts';
 import { CalledJob, type Job } from './calledJob.ts';
 import { Runs } from './checks/runs.ts';
-import { type NightlyChanges, traitOf } from './data.ts';
+import { type NightlyChanges, type SourceChange, traitOf } from './data.ts';
 import type { Backups } from './driver.ts';
 import { isOrdinary } from './goals.ts';
 import { isFatal } from './interception.ts';
@@ -19,6 +19,7 @@ import { type BackupStep, type Disturbance, type FirstFault, isSourceFault, type
 import { WatchedStore } from './store.ts';
 import { notInjected } from './strikes.ts';
 import { RequestSweeps, sweepObjects } from './sweeps.ts';
+import type { RunTimes, Zone } from './times.ts';
 
 /** The steps after which the job has nothing to recover from. */
 const harmless: readonly BackupStep['do'][] = [
@@ -27,22 +28,31 @@ const harmless: readonly BackupStep['do'][] = [
   'neighbour',
   'nights',
   'calendar',
+  'nightsAround',
+  'setTimes',
+  'change',
   'changeData',
   'loseMachine',
 ];
 
 /** Whether a step does so much for each file that it would take hours with thousands of them. */
 function growsWithEachFile(step: BackupStep): boolean {
-  return step.do === 'shortPages' || (step.do === 'interruptAfter' && ['power', 'full-disk'].includes(step.fault));
+  if (step.do === 'interruptAfter') return step.of === 'programs' || ['power', 'full-disk'].includes(step.fault);
+  return step.do === 'shortPages' || step.do === 'interruptRestore';
 }
 
 /** The days between the runs that fill the store for a step; as retention has it when absent. */
 function daysOf(step: BackupStep): number | undefined {
-  return step.do === 'nights' || ('days' in step && step.days === 1) ? 1 : undefined;
+  return step.do === 'nights' || (step.do !== 'failingNights' && 'days' in step && step.days === 1) ? 1 : undefined;
 }
 
-/** Plays scenarios on a backup job. Each step but `once` and `changeData` finds a store that holds all the snapshots that the job keeps. */
+/**
+ * Plays scenarios on a backup job. Each step but `once`, `setTimes` and `changeData` finds a store that holds all the
+ * snapshots that the job keeps, since only then does a run also delete, and a fault can cost an older backup.
+ */
 export class BackupSession implements Session<BackupStep> {
+  private readonly driver: Backups;
+  private readonly run: Run;
   readonly #store: WatchedStore;
   readonly #job: Job;
   readonly #sweeps: RequestSweeps | undefined;
@@ -53,11 +63,11 @@ export class BackupSession implements Session<BackupStep> {
   #isFirstTry = false;
   #hasNeighbour = false;
   #hasManyFiles = false;
+  #zone: Zone | undefined;
 
-  constructor(
-    private readonly driver: Backups,
-    private readonly run: Run,
-  ) {
+  constructor(driver: Backups, run: Run) {
+    this.driver = driver;
+    this.run = run;
     this.#store = new WatchedStore(driver, run);
     const { intervalMs } = driver;
     this.#job = intervalMs === undefined ? new CalledJob(this.#store) : new ScheduledJob(this.#store, intervalMs);
@@ -72,7 +82,7 @@ export class BackupSession implements Session<BackupStep> {
   async apply(step: BackupStep): Promise<void> {
     this.#isFirstTry = step.do === 'once';
     if (this.#hasManyFiles && growsWithEachFile(step)) return;
-    if (!this.#isFirstTry && step.do !== 'changeData') await this.#fill(daysOf(step));
+    if (!['once', 'setTimes', 'changeData'].includes(step.do)) await this.#fill(daysOf(step));
     this.#isRecovering ||= !harmless.includes(step.do);
     switch (step.do) {
       case 'backup':
@@ -90,7 +100,7 @@ export class BackupSession implements Session<BackupStep> {
       case 'interrupt':
         return void (await this.#sweeps?.interrupt(step));
       case 'interruptAfter':
-        return this.#sweeps?.interruptAfter(step.fault, step.percent);
+        return this.#sweeps?.interruptAfter(step.fault, step.percent, step.of);
       case 'sweep':
         await this.#sweeps?.sweep(step);
         return step.fault === 'refuse' ? this.#failPartsOfBatches() : undefined;
@@ -98,6 +108,14 @@ export class BackupSession implements Session<BackupStep> {
         return sweepObjects(this.#store, step.request, (steps) => this.#play(steps));
       case 'failRestore':
         return void (await new RestoreSweeps(this.#store).interrupt(step));
+      case 'interruptRestore':
+        return new RestoreSweeps(this.#store).interruptAfter(step.percent);
+      case 'change':
+        return this.#change(step.changes);
+      case 'setTimes':
+        return this.#setTimes(step);
+      case 'nightsAround':
+        return this.#calendar.around(step.boundary, this.#zone, (days) => this.#repeat(1, undefined, days));
       case 'sweepRestore':
         return new RestoreSweeps(this.#store).sweep();
       case 'loseMachine':
@@ -111,7 +129,7 @@ export class BackupSession implements Session<BackupStep> {
         if (this.#store.repository.retention.isTiered) this.run.isReusable = false;
         return this.#calendar.nights(step.until);
       case 'failingNights':
-        await this.#calendar.failingNights(step.fault);
+        await (step.days ? this.#calendar.failFor(step.days, step.fault) : this.#calendar.failingNights(step.fault));
         return this.#store.allowAll();
       case 'calendar':
         return this.#calendar.tiers();
@@ -141,11 +159,12 @@ export class BackupSession implements Session<BackupStep> {
    */
   #canSkipRecovery(): boolean {
     const { repository, isFaulty } = this.#store;
-    const { disturbance, success, hit, crash } = this.run.view(Runs).latest;
+    const { latest, scenario } = this.run.view(Runs);
+    const { disturbance, success, hit, crash } = latest;
     if (!this.driver.renewSource || repository.needsCleanUp) return false;
     if (this.#isFirstTry) return !isFatal(hit?.fault) && !crash && !repository.hasChanged;
     const hasWorked = success !== undefined && repository.hasLatest && !hit && !crash && !isFaulty;
-    return hasWorked || disturbance?.do === 'restoreLate';
+    return hasWorked || (disturbance?.do === 'restoreLate' && scenario.length === 1);
   }
 
   #isFitForMore(): boolean {
@@ -184,19 +203,31 @@ export class BackupSession implements Session<BackupStep> {
     for (let night = 0; night < count; night += 1) await this.#recover(1);
   }
 
-  /** More data would make later sweeps longer, and a job that loses some would fail in all of them. So they get a fresh system. */
   async #changeData(nights: NightlyChanges): Promise<void> {
-    this.run.isReusable = false;
     for (const changes of nights) {
-      const isVaried = await this.run.call('changeData', () => this.driver.changeData?.(changes));
-      if (isVaried === false)
-        observed.notInjected.record(this.run, notInjected('varied-data', 'the data has not changed'));
-      observed.traits.record(this.run, [...new Set(changes.map((change) => traitOf(change) ?? 'other'))]);
-      this.#hasManyFiles ||= changes.some(({ is }) => is === 'files');
+      await this.#change(changes);
       await this.#recover(1);
     }
   }
 
+  /** More data would make later sweeps longer, and a job that loses some would fail in all of them. So they get a fresh system. */
+  async #change(changes: readonly SourceChange[]): Promise<void> {
+    this.run.isReusable = false;
+    const isVaried = await this.run.call('changeData', () => this.driver.changeData?.(changes));
+    if (isVaried === false)
+      observed.notInjected.record(this.run, notInjected('varied-data', 'the data has not changed'));
+    observed.traits.record(this.run, [...new Set(changes.map((change) => traitOf(change) ?? 'other'))]);
+    this.#hasManyFiles ||= changes.some(({ is }) => is === 'files');
+  }
+
+  /** A later scenario on this system would have these times without saying so, and its finding would not replay. */
+  async #setTimes(times: RunTimes): Promise<void> {
+    this.run.isReusable = false;
+    this.#zone ??= times.zone;
+    await this.run.call('setTimes', () => this.driver.setTimes?.(times));
+  }
+
+  /** A new machine cannot repair what a fault has left on the old one, so the job first recovers. */
   async #loseMachine(): Promise<void> {
     this.run.isReusable = false;
     if (this.#isRecovering) await this.#recover();

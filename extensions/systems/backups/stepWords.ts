@@ -5,6 +5,7 @@ import { describeChange, type NightlyChanges } from './data.ts';
 import type { RequestFault, SourceFault } from './driver.ts';
 import {
   type BackupStep,
+  type CalendarBoundary,
   type Denial,
   type FailRestore,
   type Interrupt,
@@ -13,6 +14,7 @@ import {
   START,
   type Sweep,
 } from './steps.ts';
+import type { RunTimes } from './times.ts';
 
 /** What each request is called. */
 export const nouns = { put: 'upload', delete: 'deletion' };
@@ -45,6 +47,14 @@ export const sourceWords: Readonly<Record<SourceFault, string>> = {
 export const tempWords = (bytes: number): string =>
   `the disk for temporary files ${bytes === 0 ? 'is full' : `has only ${bytes} bytes of room`}`;
 
+const boundaryWords: Readonly<Record<CalendarBoundary, string>> = {
+  week: 'the end of a week',
+  month: 'the end of a month',
+  February: 'the end of February',
+  year: 'the end of a year',
+  'clock change': 'a change of the clock',
+};
+
 function pointWords({ at, like }: Interrupt | FailRestore): string {
   if (like?.startsWith(START)) return `start ${at} of \`${like.slice(START.length)}\``;
   return like && isMoment(like) ? like : `request ${at}${like ? ` of the form \`${like}\`` : ''}`;
@@ -60,7 +70,7 @@ export function describeStep(step: BackupStep): string {
     case 'interrupt':
       return `${run}, and ${actions[step.fault](pointWords(step))}`;
     case 'interruptAfter':
-      return `${run}, and ${actions[step.fault](`the request at ${step.percent} %`)}`;
+      return `${run}, and ${actions[step.fault](`the ${step.of ? 'start of the program' : 'request'} at ${step.percent} %`)}`;
     case 'once':
       if (step.fault === 'outage') return `${run} once while uploads are denied`;
       return isSourceFault(step.fault)
@@ -70,6 +80,16 @@ export function describeStep(step: BackupStep): string {
       return `in turn, ${describeSweep(step)}`;
     case 'failRestore':
       return `restore the newest backup, and ${actions[step.fault](pointWords(step))}`;
+    case 'interruptRestore':
+      return `restore the newest backup, and fail the operation at ${step.percent} %`;
+    case 'change':
+      return step.changes.length > MOST_CHANGES_TOLD
+        ? `make ${step.changes.length} changes of the data`
+        : step.changes.map(describeChange).join(', ');
+    case 'setTimes':
+      return describeTimes(step);
+    case 'nightsAround':
+      return `${run} on the nights around ${boundaryWords[step.boundary]}`;
     case 'sweepRestore':
       return 'in turn, fail each operation of a restore';
     case 'loseMachine':
@@ -91,7 +111,7 @@ export function describeStep(step: BackupStep): string {
     case 'nights':
       return `${run} until it has run ${step.until} times`;
     case 'failingNights':
-      return `${run} night after night while ${step.fault === 'outage' ? 'uploads are denied' : sourceWords[step.fault]}`;
+      return `${run} ${step.days ? `for ${counted(step.days, 'day')}` : 'night after night'} while ${step.fault === 'outage' ? 'uploads are denied' : sourceWords[step.fault]}`;
     case 'calendar':
       return `${run} through the weeks and months of its tiers`;
     default:
@@ -103,6 +123,13 @@ function describeSweep({ fault: own, times: runs = 1, of }: Sweep): string {
   const point = of === 'programs' ? 'the start of each program' : 'each request';
   if (runs > 1) return `in ${runs} runs in a row, ${actions[own](`one ${of === 'programs' ? 'program' : 'request'}`)}`;
   return own === 'kill' ? `kill the job after ${point}` : actions[own](point);
+}
+
+const MOST_TIMES_TOLD = 5;
+
+function describeTimes({ times, zone }: RunTimes): string {
+  const told = times.length > MOST_TIMES_TOLD ? `${times.length} times of day` : times.join(', ');
+  return `begin later runs at ${told}${times.length > 1 ? ' in turn' : ''}${zone ? `, in ${zone}` : ''}`;
 }
 
 const MOST_CHANGES_TOLD = 6;

@@ -1,11 +1,10 @@
 /**
  * Defines the steps of a scenario for a backup job, such as a run with a fault at one request. The file has their
- * types, their schema for fixtures, and the generator of random steps.
+ * types and their schema for fixtures. `repertoire.ts` offers them to random scenarios.
  */
 
-import * as fc from 'fast-check';
-import { between, listOf, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
-import { changeSchema, fewerChanges, type NightlyChanges, randomChanges, withoutSorts } from './data.ts';
+import { between, listOf, matching, oneOf, optional, tagged, text } from '../../../model/util/schema.ts';
+import { changeSchema, fewerChanges, type NightlyChanges, type SourceChange } from './data.ts';
 import {
   type Backups,
   type FaultName,
@@ -15,6 +14,7 @@ import {
   type StoreRequest,
   sourceFaults,
 } from './driver.ts';
+import { type RunTimes, simplerTimes, zones } from './times.ts';
 
 /** One run with a fault at one request. */
 export interface Interrupt {
@@ -62,18 +62,28 @@ export const nightlyFaults = ['outage', 'missing', 'unreachable'] as const;
 /** One of {@link nightlyFaults}. */
 export type NightlyFault = (typeof nightlyFaults)[number];
 
+/** The days around which a job's arithmetic with dates can go wrong. */
+export const boundaries = ['week', 'month', 'February', 'year', 'clock change'] as const;
+
+/** One of {@link boundaries}. */
+export type CalendarBoundary = (typeof boundaries)[number];
+
 /** A step of a scenario for a backup job. */
 export type BackupStep =
   | Denial
   | Disturbance
   | { readonly do: 'backup'; readonly times?: number; readonly days?: number }
   | { readonly do: 'nights'; readonly until: number }
-  | { readonly do: 'failingNights'; readonly fault: NightlyFault }
+  | { readonly do: 'failingNights'; readonly fault: NightlyFault; readonly days?: number }
+  | ({ readonly do: 'setTimes' } & RunTimes)
+  | { readonly do: 'nightsAround'; readonly boundary: CalendarBoundary }
+  | { readonly do: 'change'; readonly changes: readonly SourceChange[] }
+  | { readonly do: 'interruptRestore'; readonly percent: number }
   | { readonly do: 'calendar' }
   | { readonly do: 'neighbour' }
   | { readonly do: 'restoreLate' }
   | { readonly do: 'once'; readonly fault: FirstFault }
-  | { readonly do: 'interruptAfter'; readonly fault: RequestFault; readonly percent: number }
+  | { readonly do: 'interruptAfter'; readonly fault: RequestFault; readonly percent: number; readonly of?: 'programs' }
   | Sweep
   | FailRestore
   | { readonly do: 'sweepRestore' }
@@ -90,6 +100,8 @@ const request = oneOf(storeRequests);
 const fault = oneOf(requestFaults);
 const positive = between(1, 100_000);
 const times = optional('How many runs; 1 when absent.', positive);
+const of = optional('The points are the starts of programs, and not the requests.', oneOf(['programs']));
+const percent = between(0, 99);
 const days = optional('How many days pass before each run.', between(1, 800));
 
 export const stepSchema = tagged<BackupStep, 'do'>('do', {
@@ -109,13 +121,13 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
       state: optional('For `power`: which of the states that the disk can be in, from 0.', between(0, 100_000)),
     },
   ],
-  interruptAfter: ['The same after a share of the requests of a clean run.', { fault, percent: between(0, 99) }],
+  interruptAfter: ['The same after a share of the requests of a clean run.', { fault, percent, of }],
   sweep: [
     'Tries a fault at each request in turn, and lets the job recover from each.',
     {
       fault,
       times: optional('How many runs in a row get the fault; 1 when absent.', between(1, 9)),
-      of: optional('The points are the starts of programs, and not the requests.', oneOf(['programs'])),
+      of,
     },
   ],
   failRestore: [
@@ -123,6 +135,19 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
     { fault: oneOf(restoreFaults), like: text(2000), at: positive },
   ],
   sweepRestore: ['The same for each request and file operation of a restore in turn.', {}],
+  interruptRestore: ['The same after a share of the requests and file operations of a restore.', { percent }],
+  change: ['Changes the source for the next run.', { changes: listOf(changeSchema, 200) }],
+  setTimes: [
+    'Later runs begin at these local times in turn, but at least 21 hours apart, by 23:45, and on the same date as in UTC.',
+    {
+      times: listOf(matching('^([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]$'), 100, 1),
+      zone: optional('The first one that a job gets stays; UTC when absent.', oneOf(zones)),
+    },
+  ],
+  nightsAround: [
+    'Runs the job on two nights before the next end of such a period or change of the clock, and on two after it.',
+    { boundary: oneOf(boundaries) },
+  ],
   loseMachine: ['Lists and restores the backups on a new machine.', {}],
   changeData: [
     'For each night, changes the source and runs the job. It does not first let the store fill up.',
@@ -142,7 +167,10 @@ export const stepSchema = tagged<BackupStep, 'do'>('do', {
   ],
   failingNights: [
     'Lets all backups expire, and runs the job with a fault on each day of a week, and on until they could all have been replaced.',
-    { fault: oneOf(nightlyFaults) },
+    {
+      fault: oneOf(nightlyFaults),
+      days: optional('The runs fail from the next night on, and for so many days.', between(1, 100_000)),
+    },
   ],
   calendar: [
     'Runs the job each night for some weeks, and then twice a month until the longest tier has passed. Runs that fail follow each part.',
@@ -176,6 +204,10 @@ const needs: Partial<Record<BackupStep['do'], readonly (keyof Backups)[]>> = {
   sweepRestore: ['backup', 'restoreThrough'],
   loseMachine: ['backup', 'loseMachine'],
   changeData: ['backup', 'changeData'],
+  change: ['backup', 'changeData'],
+  interruptRestore: ['backup', 'restoreThrough'],
+  setTimes: ['backup', 'setTimes'],
+  nightsAround: ['backup', 'renewSource', 'firstDay'],
 };
 
 /** Those of a driver that does not list its own. */
@@ -201,6 +233,9 @@ const faultsOfSteps: Partial<Record<BackupStep['do'], FaultName>> = {
   sweepRestore: 'failed-restore',
   loseMachine: 'lost-machine',
   changeData: 'varied-data',
+  change: 'varied-data',
+  interruptRestore: 'failed-restore',
+  setTimes: 'varied-times',
 };
 
 /** The fault of a step, if it has one that a job can declare to be out of its scope. */
@@ -211,7 +246,7 @@ export function faultNameOf(step: BackupStep): FaultName | undefined {
 
 /** Whether the fault of a step comes at the start of a program. */
 export function isAtPrograms(step: BackupStep | undefined): boolean {
-  return step?.do === 'sweep'
+  return step?.do === 'sweep' || step?.do === 'interruptAfter'
     ? step.of === 'programs'
     : step?.do === 'interrupt' && step.like?.startsWith(START) === true;
 }
@@ -233,43 +268,20 @@ export function isOffered(step: BackupStep, driver: Backups): boolean {
   return !isExcluded && lackingFor(step, driver).length === 0;
 }
 
-/** One random step that the driver can take. */
-export function randomStep(driver: Backups): fc.Arbitrary<BackupStep> {
-  const request = fc.constantFrom(...storeRequests);
-  const some = { do: fc.constant('denySome' as const), request, after: fc.nat(4) };
-  const interrupt = fc.record({
-    do: fc.constant('interruptAfter' as const),
-    fault: fc.constantFrom(...requestFaults),
-    percent: fc.nat(99),
-  });
-  // The empty snapshots of an empty source would hide the damage of later steps.
-  const breaks = sourceFaults
-    .filter((fault) => fault !== 'empty' && !driver.unpromised?.includes(fault))
-    .map((fault) => ({ do: 'breakSource', fault }) as const);
-  const changes = fc.record({
-    do: fc.constant('changeData' as const),
-    nights: randomChanges(driver.source ?? 'folder').map((nights) => withoutSorts(nights, driver.without)),
-  });
-  const days = fc.oneof(
-    fc.record({ do: fc.constant('backup' as const), times: fc.integer({ min: 2, max: 4 }), days: fc.constant(1) }),
-    fc.record({ do: fc.constant('failingNights' as const), fault: fc.constantFrom(...nightlyFaults) }),
-  );
-  const any: fc.Arbitrary<BackupStep> = fc.oneof(
-    { weight: 3, arbitrary: fc.constant({ do: 'backup' } as const) },
-    { weight: 9, arbitrary: interrupt },
-    fc.record({ do: fc.constantFrom('deny' as const, 'allow' as const), request }),
-    fc.record(some),
-    fc.record({ ...some, count: fc.integer({ min: 1, max: 2 }) }),
-    fc.constantFrom<BackupStep>({ do: 'shortPages' }, { do: 'neighbour' }, { do: 'fillTemp', bytes: 4096 }, ...breaks),
-    ...(driver.changeData ? [{ weight: 5, arbitrary: changes }] : []),
-    ...(driver.renewSource ? [{ weight: 2, arbitrary: days }] : []),
-  );
-  return any.filter((step) => isOffered(step, driver));
-}
-
 /** What shrinking tries in the place of a step. */
 export function simplerSteps(step: BackupStep): readonly BackupStep[] {
-  return step.do === 'changeData' ? fewerChanges(step.nights).map((nights) => ({ ...step, nights })) : [];
+  switch (step.do) {
+    case 'changeData':
+      return fewerChanges(step.nights).map((nights) => ({ ...step, nights }));
+    case 'change':
+      return fewerChanges([step.changes]).map((nights) => ({ ...step, changes: nights.flat() }));
+    case 'setTimes':
+      return simplerTimes(step).map((times) => ({ do: step.do, ...times }));
+    case 'failingNights':
+      return step.days !== undefined && step.days > 1 ? [{ ...step, days: Math.ceil(step.days / 2) }] : [];
+    default:
+      return [];
+  }
 }
 
 /** Whether a fault is one of the source. */

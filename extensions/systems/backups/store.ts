@@ -19,16 +19,17 @@ const asCount = answerOf('denied', natural);
 
 /** The store of a backup job: sets what it denies, and records its listings. */
 export class WatchedStore {
+  readonly driver: Backups;
+  readonly run: Run;
   readonly repository: Repository;
   /** How many requests of the job were denied so far. */
   refusals = 0;
   readonly #denying = new Map<StoreRequest, Denial>();
   #denied = 0;
 
-  constructor(
-    readonly driver: Backups,
-    readonly run: Run,
-  ) {
+  constructor(driver: Backups, run: Run) {
+    this.driver = driver;
+    this.run = run;
     this.repository = run.view(Repository);
   }
 

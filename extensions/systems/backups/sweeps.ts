@@ -32,15 +32,16 @@ export function surplusOf({ sweepMs }: Backups): () => boolean {
 
 /** Faults at the requests of a job that the kit calls and intercepts. */
 export class RequestSweeps {
+  private readonly job: CalledJob;
+  private readonly recover: () => Promise<void>;
   #points: readonly Point[] | undefined;
   /** A job with chains makes other requests in a full run than in an incremental one. */
   readonly #period: number;
 
   /** @param recover runs the job without faults until its store is clean. */
-  constructor(
-    private readonly job: CalledJob,
-    private readonly recover: () => Promise<void>,
-  ) {
+  constructor(job: CalledJob, recover: () => Promise<void>) {
+    this.job = job;
+    this.recover = recover;
     const { keep, keepAtMost = keep } = job.store.driver;
     this.#period = Math.min(7, keepAtMost - keep + 1);
   }
@@ -71,18 +72,27 @@ export class RequestSweeps {
     }
   }
 
-  async interruptAfter(fault: RequestFault, percent: number): Promise<void> {
-    const points = this.#open(this.#points ?? pointsOf(this.job.cleanRequests), fault);
+  async interruptAfter(fault: RequestFault, percent: number, of?: 'programs'): Promise<void> {
+    const points = of ? await this.#programs(0) : this.#open(this.#points ?? pointsOf(this.job.cleanRequests), fault);
     const point = points[Math.floor((points.length * percent) / 100)];
-    if (point) await this.job.runOnce({ do: 'interrupt', fault, at: point.row });
+    if (point === undefined) return;
+    await this.job.runOnce({
+      do: 'interrupt',
+      fault,
+      ...(of ? { like: point.like, at: point.at } : { at: point.row }),
+    });
   }
 
   async sweep({ fault, times = 1, of }: Sweep): Promise<void> {
     const { run, driver } = this.job.store;
     this.#points ??= await this.#record();
     this.#announce(this.#points, fault);
-    const points =
-      of === 'programs' ? await this.#programs(this.#points.length, fault) : this.#open(this.#points, fault);
+    const points = of === 'programs' ? await this.#programs(this.#points.length) : this.#open(this.#points, fault);
+    if (of === 'programs')
+      observed.points.record(
+        run,
+        points.map((point) => cellOf(point, fault)),
+      );
     const isPlain = times === 1 && of === undefined;
     // No other fault comes at the start of a program.
     const sharing = of === 'programs' ? [fault] : sharingForms(driver);
@@ -110,7 +120,7 @@ export class RequestSweeps {
   }
 
   /** The starts of the programs of a clean run, without those of shells. Their rows follow those of the requests. */
-  async #programs(requests: number, fault: RequestFault): Promise<readonly Point[]> {
+  async #programs(requests: number): Promise<readonly Point[]> {
     const { job } = this;
     const { cleanRequests } = job;
     job.showsPrograms = true;
@@ -119,12 +129,7 @@ export class RequestSweeps {
     const starts = pointsOf(job.cleanRequests.filter(({ kind, text }) => kind === 'start' && !SHELLS.includes(text)));
     job.cleanRequests = cleanRequests;
     // The row after the last request is that of the end of the run.
-    const points = starts.map((point, nth) => ({ ...point, row: requests + 2 + nth }));
-    observed.points.record(
-      job.store.run,
-      points.map((point) => cellOf(point, fault)),
-    );
-    return points;
+    return starts.map((point, nth) => ({ ...point, row: requests + 2 + nth }));
   }
 
   /** Records the points of all faults, so that a run that ends early does not count only those of its own sweeps. */

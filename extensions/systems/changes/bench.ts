@@ -3,7 +3,8 @@
 import type { Incident } from '../../../engine/search/index.ts';
 import { validated } from '../drivers/validate.ts';
 import type { SystemFailure } from '../runner/outcome.ts';
-import { SystemTarget, type TargetOptions } from '../runner/target.ts';
+import type { TargetOptions } from '../runner/plannedTarget.ts';
+import { SystemTarget } from '../runner/target.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import type { Store } from '../stores/driver/store.ts';
 
@@ -21,11 +22,15 @@ function isStore(driver: object): driver is Store {
 
 /** One system at a time. A repeat that fails leaves a new one to the next. */
 export class Bench {
-  private constructor(
-    private readonly target: SystemTarget,
-    private readonly latest: { driver?: unknown },
-    private readonly isOver: () => boolean,
-  ) {}
+  private readonly target: SystemTarget;
+  private readonly latest: { driver?: unknown };
+  private readonly isOver: () => boolean;
+
+  private constructor(target: SystemTarget, latest: { driver?: unknown }, isOver: () => boolean) {
+    this.target = target;
+    this.latest = latest;
+    this.isOver = isOver;
+  }
 
   /** @throws TargetError if the system does not start. */
   static async open(open: (size?: number) => unknown, options: TargetOptions): Promise<Bench> {

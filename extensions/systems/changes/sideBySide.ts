@@ -62,8 +62,8 @@ function speedRows({ speeds, slower }: Differences): Table[1] {
 
 function promiseText(reports: Both<CaseReport>, promise: OneSided): string {
   const { property, brokenBy, failures } = promise;
-  const { findings, properties } = reports[brokenBy];
-  const named = `"${properties.find(({ id }) => id === property)?.title}" (${property})`;
+  const { findings, result } = reports[brokenBy];
+  const named = `"${result.properties.find(({ id }) => id === property)?.title}" (${property})`;
   const finding = findings.find(({ failure, status }) => failure.property === property && status === 'violation');
   if (isShared(promise)) return `Both break ${named}, though the search has seen that only on the ${brokenBy}.`;
   if (isConfirmed(promise)) return `Only the ${brokenBy} breaks ${named}: ${finding?.failure.message.split('\n')[0]}`;
@@ -72,12 +72,12 @@ function promiseText(reports: Both<CaseReport>, promise: OneSided): string {
 
 function remarksOn(reports: Both<CaseReport>, differences: Differences): readonly string[] {
   const failedIn = (side: Side) =>
-    reports[side].properties.flatMap(({ id, verdict }) => (verdict === 'fail' ? id : []));
+    reports[side].result.properties.flatMap(({ id, verdict }) => (verdict === 'fail' ? id : []));
   const shared = failedIn('base').filter((id) => failedIn('target').includes(id));
-  const dropped = reports.base.properties.filter(
+  const dropped = reports.base.result.properties.filter(
     ({ id, verdict }) =>
       verdict === 'pass' &&
-      !reports.target.properties.some((each) => each.id === id && ['pass', 'fail'].includes(each.verdict)),
+      !reports.target.result.properties.some((each) => each.id === id && ['pass', 'fail'].includes(each.verdict)),
   );
   return [
     ...differences.promises.map((promise) => promiseText(reports, promise)),

@@ -13,7 +13,7 @@ import { ComposeFailure } from '../../host/containers/compose.ts';
 import { Guard } from '../../host/processes/guard.ts';
 import { type ComposeSystem, loadCompose } from '../compose/open.ts';
 import { harmOf } from '../runner/harms.ts';
-import type { TargetOptions } from '../runner/target.ts';
+import type { TargetOptions } from '../runner/plannedTarget.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { undisturbedId } from '../stores/procedures/scenarios.ts';
 import { Bench, type Repeat } from './bench.ts';
@@ -89,6 +89,8 @@ export interface Rehearsed {
 
 /** Keeps one cluster open, for as long as the same proposals are tried. */
 export class Trials {
+  private readonly site: TrialSite;
+  private readonly options: TrialOptions;
   readonly #folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
   /** It removes the folder, also if the kit is killed. */
   readonly #guard = new Guard(this.#folder);
@@ -97,10 +99,10 @@ export class Trials {
   readonly #problems = new Map<string, Map<unknown, Problem | undefined>>();
   #open: { readonly file: string; readonly opened: Promise<Opened> } | undefined;
 
-  constructor(
-    private readonly site: TrialSite,
-    private readonly options: TrialOptions,
-  ) {}
+  constructor(site: TrialSite, options: TrialOptions) {
+    this.site = site;
+    this.options = options;
+  }
 
   /** What still goes wrong with these proposals. Undefined if the harm stays away. */
   async problemWith(proposals: readonly Proposal[], harm: Harm): Promise<Problem | undefined> {

@@ -8,12 +8,15 @@ import { durations } from '../../host/durations.ts';
 
 /** The attempts to connect to one server. */
 export class BackOff {
+  private readonly pause: (ms: number) => Promise<unknown>;
   /** How many attempts have failed in a row. */
   #failures = 0;
   /** The one attempt that is made, or awaits its time, while the server is failing. */
   #probe: Promise<unknown> | undefined;
 
-  constructor(private readonly pause: (ms: number) => Promise<unknown> = sleep) {}
+  constructor(pause: (ms: number) => Promise<unknown> = sleep) {
+    this.pause = pause;
+  }
 
   /** While the server is failing, callers share the failure of one attempt, or connect once that has succeeded. */
   async attempt<Connection>(connect: () => Promise<Connection>): Promise<Connection> {

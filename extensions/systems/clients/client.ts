@@ -38,7 +38,7 @@ export interface ClientOptions {
 
 /** The members of a driver that write and read. */
 export type Operations = Pick<Replicated, 'write' | 'read' | 'readNode' | 'putKey' | 'deleteKey' | 'readKeys'> &
-  Pick<Replicated, 'readValue' | 'readNodeValue' | 'valueEvery' | 'largestValueBytes'> &
+  Pick<Replicated, 'readValue' | 'readNodeValue' | 'valueEvery' | 'largestValueBytes' | 'concurrentKeyWrites'> &
   Pick<Replicated, 'writeExpiring' | 'readExpiring' | 'transact' | 'readRows' | 'isolation'> &
   Pick<Replicated, 'fixedLeader' | 'leader' | 'serverVersion'>;
 

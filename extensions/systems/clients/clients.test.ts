@@ -187,6 +187,12 @@ describe('the keys of s3', () => {
     expect(await read()).toEqual({ k1: 'old' });
   });
 
+  test('a listed key is not held against a deletion that a put has overlapped', async () => {
+    const { stored, write, read } = await withStaleListing('k1');
+    await Promise.all([write('k1', 'new'), write('k1')]);
+    expect([await read(), stored.size]).toEqual([{}, 0]);
+  });
+
   test('a listed key that is gone without a deletion is missing', async () => {
     const { stored, read } = await withStaleListing('k1');
     stored.clear();

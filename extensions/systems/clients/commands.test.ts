@@ -46,6 +46,24 @@ test('a writer whose line never ends is named at once', async () => {
   await expect(inFakeTime(() => client.send('w1'))).rejects.toThrow(/`write` printed "x+.*" in place of the id w1/);
 });
 
+/** Sends two lines of one id to a writer that then prints these answers and ends. Gives the outcome of each. */
+async function outcomesOf(...answers: readonly string[]): Promise<readonly string[]> {
+  const client = clientOf(async function* () {
+    yield* answers;
+  });
+  const outcomes = await Promise.allSettled([client.send('k1', 'a'), client.send('k1', 'b')]);
+  return outcomes.map(({ status }) => status);
+}
+
+test.each([
+  ['both are acknowledged', ['k1\n', 'k1\n'], 'fulfilled'],
+  ['only one is answered', ['k1\n'], 'rejected'],
+  ['the first answer is a failure', ['k1 failed\n', 'k1\n'], 'rejected'],
+  ['the second answer is a failure', ['k1\n', 'k1 failed\n'], 'rejected'],
+])('two lines of one id have one outcome if %s', async (_, answers, outcome) => {
+  expect(await outcomesOf(...answers)).toEqual([outcome, outcome]);
+});
+
 test('a byte order mark is no part of an id', async () => {
   const client = clientOf(async function* () {
     yield '\uFEFFw1\r\nw2\r\n';

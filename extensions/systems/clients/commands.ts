@@ -32,7 +32,10 @@ export const commandsMembers = {
     'Gives each id a value of this length. It follows the id after a space, or is in $VALUE, and `read` prints both.',
     between(16, 100_000),
   ),
-  overwrites: optional('Some ids come again: with a new value, or with none to be deleted. Needs valueBytes.', flag),
+  overwrites: optional(
+    'Some ids come again, also before their last line is answered: with a new value of up to valueBytes, or with none to be deleted. Needs valueBytes.',
+    flag,
+  ),
 };
 
 /** Starts a shell command with further variables. */
@@ -60,16 +63,19 @@ export const runsForEachId = ({ write }: Commands): boolean => /\$(ID\b|\{ID\})/
 
 /** Runs the commands. A mistake in them, which shows at their first use, fails all later calls. */
 export class CommandClient implements CommandCalls {
+  private readonly commands: Commands;
+  private readonly launch: StartCommand;
+  private readonly patienceMs: number;
   #writer: LineWriter | undefined;
   #mistake: CommandError | undefined;
   readonly #hasWorked = { write: false, end: false, read: false };
 
   /** @param patienceMs how long a command may take to start or to end. */
-  constructor(
-    private readonly commands: Commands,
-    private readonly launch: StartCommand,
-    private readonly patienceMs: number,
-  ) {}
+  constructor(commands: Commands, launch: StartCommand, patienceMs: number) {
+    this.commands = commands;
+    this.launch = launch;
+    this.patienceMs = patienceMs;
+  }
 
   /** A client for further processes of the same commands, which are known to work. Whatever those do is no mistake. */
   beside(launch: StartCommand): CommandClient {
@@ -164,10 +170,13 @@ export class CommandClient implements CommandCalls {
 /** The members of a driver that write and read through commands. */
 export type CommandOperations = Pick<
   Store,
-  'write' | 'read' | 'readValue' | 'valueBytes' | 'putKey' | 'deleteKey' | 'readKeys'
+  'write' | 'read' | 'readValue' | 'valueBytes' | 'concurrentKeyWrites' | 'putKey' | 'deleteKey' | 'readKeys'
 >;
 
-/** Gives a driver its methods. Until the next write, values come from the latest listing, which has cost a whole run of `read`. */
+/**
+ * Gives a driver its methods. Until the next write, values come from the latest listing, which has cost a whole run of `read`.
+ * It declares no `largestValueBytes`: the commands are promised one length for new ids, and a line without a value deletes.
+ */
 export function operationsOf({ valueBytes, overwrites }: Commands, calls: CommandCalls): CommandOperations {
   let latest: Listing = new Map();
   async function list(): Promise<Listing> {
@@ -184,6 +193,7 @@ export function operationsOf({ valueBytes, overwrites }: Commands, calls: Comman
     read: async () => [...(await list()).keys()].filter((id) => !(overwrites && isKey(id))),
     ...(valueBytes !== undefined && { valueBytes, readValue: async (id) => latest.get(id) ?? (await list()).get(id) }),
     ...(overwrites && {
+      concurrentKeyWrites: true,
       putKey: send,
       deleteKey: send,
       readKeys: async () => Object.fromEntries([...(await list())].filter(([id]) => isKey(id))),

@@ -19,6 +19,8 @@ export interface Connector<Connection> {
 
 /** The connections to all servers of a cluster. */
 export class Connections<Connection> {
+  private readonly connector: Connector<Connection>;
+  private readonly timeoutMs: number;
   /** The server of each connection that serves no call. */
   readonly #idle = new Map<Connection, string>();
   readonly #open = new Set<Connection>();
@@ -28,10 +30,10 @@ export class Connections<Connection> {
   readonly #backOffs = new Map<string, BackOff>();
   #isClosed = false;
 
-  constructor(
-    private readonly connector: Connector<Connection>,
-    private readonly timeoutMs = durations.clients.callMs,
-  ) {}
+  constructor(connector: Connector<Connection>, timeoutMs = durations.clients.callMs) {
+    this.connector = connector;
+    this.timeoutMs = timeoutMs;
+  }
 
   /**
    * Runs a call on a connection of its own. After an error the connection is dropped, since its state is unknown.

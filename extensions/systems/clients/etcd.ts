@@ -139,6 +139,7 @@ function operationsOn(options: ClientOptions, on: (server: string) => Etcd3): Op
     read: () => namesIn(IDS),
     readValue: (id) => readValue(undefined, id),
     ...(options.nodes.length > 0 && { readNode: (node: string) => namesIn(IDS, node), readNodeValue: readValue }),
+    concurrentKeyWrites: true,
     putKey: (key, value) => put(`${KEYS}/${key}`, value),
     deleteKey: (key) => change(({ kv }) => kv.deleteRange({ key: Buffer.from(`${KEYS}/${key}`) })),
     readKeys: async (node) => Object.fromEntries(await entriesIn(KEYS, node)),

@@ -34,22 +34,39 @@ function followLines(output: Readable, take: (line: string) => void): void {
   output.on('end', () => take(begun));
 }
 
+/** Why a write has failed. */
+interface Failure {
+  readonly text: string;
+  readonly cause?: CommandFailure | undefined;
+}
+
+/**
+ * The lines of one id that are under way. An answer names only the id, and a command may answer in any order. So none of
+ * them counts as acknowledged before all are answered, and if one has failed, it may be any.
+ */
+interface Lines {
+  unanswered: number;
+  failure?: Failure;
+  readonly outcome: PromiseWithResolvers<Failure | undefined>;
+}
+
 /** One run of the command. */
 export class LineWriter {
+  private readonly running: Running;
+  private readonly trial: { readonly ms: number; complain(problem: string): void } | undefined;
   /** Whether it takes no further line. */
   isClosed = false;
   /** Resolves once the command has ended, and all its writes are answered. */
   readonly ended: Promise<void>;
-  readonly #waiting = new Map<string, (failure?: string, cause?: CommandFailure) => void>();
+  readonly #waiting = new Map<string, Lines>();
   #timer: NodeJS.Timeout | undefined;
   #hasAnswered = false;
   #hasWaitedInVain = false;
 
   /** @param trial is given for a command that has never worked: how long it may take, and whom to tell of a mistake. */
-  constructor(
-    private readonly running: Running,
-    private readonly trial?: { readonly ms: number; complain(problem: string): void },
-  ) {
+  constructor(running: Running, trial?: { readonly ms: number; complain(problem: string): void }) {
+    this.running = running;
+    this.trial = trial;
     // A command that has ended tells why through `ended`.
     running.input.on('error', () => {});
     followLines(running.output, (line) => this.#take(line.trim()));
@@ -58,13 +75,13 @@ export class LineWriter {
   }
 
   /** Sends a line that begins with the id. Rejects unless the command prints that id alone. */
-  send(id: string, line: string): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#waiting.set(id, (failure, cause) =>
-        failure === undefined ? resolve() : reject(new Error(failure, { cause })),
-      );
-      this.running.input.write(`${line}\n`);
-    });
+  async send(id: string, line: string): Promise<void> {
+    const lines = this.#waiting.get(id) ?? { unanswered: 0, outcome: Promise.withResolvers() };
+    lines.unanswered += 1;
+    this.#waiting.set(id, lines);
+    this.running.input.write(`${line}\n`);
+    const failure = await lines.outcome.promise;
+    if (failure !== undefined) throw new Error(failure.text, { cause: failure.cause });
   }
 
   /** Ends the input, upon which the command should finish its writes and end. */
@@ -77,18 +94,21 @@ export class LineWriter {
   /** Libraries print warnings when they recover, so other lines are ignored once the command is known to work. */
   #take(line: string): void {
     const [, id = '', failed] = /^(\S+)( failed\b.*)?$/.exec(line) ?? [];
-    const resolve = this.#waiting.get(id);
+    const lines = this.#waiting.get(id);
     const [expected] = this.#waiting.keys();
-    if (this.#hasWaitedInVain && resolve)
+    if (this.#hasWaitedInVain && lines)
       this.#complain(
         `printed ${id} only after its input was closed, so it buffers its output or its input; flush after each id, as with print(id, flush=True), or raise settleSeconds if it is that slow to start`,
       );
-    else if (resolve === undefined && line !== '' && !this.#hasAnswered)
+    else if (lines === undefined && line !== '' && !this.#hasAnswered)
       this.#complain(`printed ${quotedLine(line)} in place of the id ${expected}; send other output to standard error`);
-    if (resolve === undefined) return;
-    this.#waiting.delete(id);
+    if (lines === undefined) return;
     this.#hasAnswered = true;
-    resolve(failed && `the write${clip(failed, 300)}`);
+    lines.unanswered -= 1;
+    if (failed) lines.failure ??= { text: `the write${clip(failed, 300)}` };
+    if (lines.unanswered > 0) return;
+    this.#waiting.delete(id);
+    lines.outcome.resolve(lines.failure);
   }
 
   /** What the command prints once its input ends tells whether it buffers. */
@@ -107,12 +127,16 @@ export class LineWriter {
     this.isClosed = true;
     const advice = 'it must print each id that it reads once that is safe, or else use $ID ($$ID in a compose file)';
     if (failure === undefined) this.#complain(`ended without printing an id; ${advice}`);
-    for (const resolve of this.#waiting.values()) resolve(`the writer ${failure?.message ?? 'has ended'}`, failure);
+    this.#failAll({ text: `the writer ${failure?.message ?? 'has ended'}`, cause: failure });
   }
 
   #complain(problem: string): void {
     if (this.#hasAnswered || this.trial === undefined) return;
     this.trial.complain(problem);
-    for (const resolve of this.#waiting.values()) resolve(problem);
+    this.#failAll({ text: problem });
+  }
+
+  #failAll(failure: Failure): void {
+    for (const { outcome } of this.#waiting.values()) outcome.resolve(failure);
   }
 }

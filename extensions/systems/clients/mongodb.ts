@@ -159,6 +159,7 @@ function operationsOn(options: MongodbOptions, routes: Routes, on: (server: stri
     read: () => namesIn(IDS),
     readValue: (id) => readValue(undefined, id),
     ...(options.nodes.length > 0 && { readNode: (node: string) => namesIn(IDS, node), readNodeValue: readValue }),
+    concurrentKeyWrites: true,
     putKey: (_id, value) => change(KEYS, (keys) => keys.replaceOne({ _id }, { value }, { upsert: true })),
     deleteKey: (_id) => change(KEYS, (keys) => keys.deleteOne({ _id })),
     readKeys: (node) => all(KEYS, node).then(textsIn),

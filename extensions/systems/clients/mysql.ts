@@ -102,7 +102,7 @@ function statementsFor(database: string, mustCreate: boolean): Omit<Dialect, 'wr
       ...(mustCreate ? [`CREATE DATABASE IF NOT EXISTS ${database}`] : []),
       `CREATE TABLE IF NOT EXISTS ${ids} (id VARCHAR(64) PRIMARY KEY, v MEDIUMTEXT)`,
       `CREATE TABLE IF NOT EXISTS ${rows} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(255))`,
-      `CREATE TABLE IF NOT EXISTS ${keys} (k VARCHAR(64) PRIMARY KEY, v VARCHAR(64))`,
+      `CREATE TABLE IF NOT EXISTS ${keys} (k VARCHAR(64) PRIMARY KEY, v MEDIUMTEXT)`,
     ],
     insertId: `INSERT INTO ${ids} VALUES (?, ?)`,
     selectValue: `SELECT v FROM ${ids} WHERE id = ?`,

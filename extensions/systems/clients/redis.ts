@@ -205,6 +205,7 @@ function operationsOn(
     readExpiring: (node) => ask(node, expiringKeys),
     transact: (id, rows) => change((connection) => transact(connection, id, rows)),
     readRows: (node) => ask(node, (connection) => connection.hgetall(ROWS)).then(rowsIn),
+    concurrentKeyWrites: true,
     putKey: (key, value) => change((connection) => connection.hset(KEYS, key, value)),
     deleteKey: (key) => change((connection) => connection.hdel(KEYS, key)),
     readKeys: (node) => ask(node, (connection) => connection.hgetall(KEYS)),

@@ -46,13 +46,15 @@ interface Request {
 
 /** Sends each command to the node that serves its key. A redirected command has done nothing, so it may be sent again. */
 class Router {
+  private readonly options: RedisClusterOptions;
+  private readonly connections: Connections<Redis>;
   readonly #owners = new Map<string, string>();
   #turn = 0;
 
-  constructor(
-    private readonly options: RedisClusterOptions,
-    private readonly connections: Connections<Redis>,
-  ) {}
+  constructor(options: RedisClusterOptions, connections: Connections<Redis>) {
+    this.options = options;
+    this.connections = connections;
+  }
 
   /** @param wait for how many replicas a write waits. It rejects if there are fewer. */
   async send(requests: readonly Request[], wait = 0, hops = 0): Promise<readonly unknown[]> {
@@ -129,6 +131,7 @@ function operationsOn({ wait = 0 }: RedisClusterOptions, tags: readonly string[]
   return {
     write: (id) => change(on(tagOf(id), 'sadd', 'ids', id)),
     read: async () => (await reads.send(tags.map((tag) => on(tag, 'smembers', 'ids')))).flat().map(String),
+    concurrentKeyWrites: true,
     putKey(key, value) {
       written.add(key);
       return change(on(tagOf(key), 'set', key, value));

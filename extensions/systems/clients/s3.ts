@@ -4,7 +4,7 @@
  */
 
 import { Agent } from 'node:http';
-import type * as Sdk from '../../../adapters/objects/s3/bundled.ts';
+import type * as Sdk from '@aws-sdk/client-s3';
 import { codeOf } from '../../../fixtures/errors.ts';
 import { type Members, optional, text } from '../../../model/util/schema.ts';
 import { durations } from '../../host/durations.ts';
@@ -47,15 +47,13 @@ export function isS3Refusal(error: unknown): boolean {
 
 /** The bucket as one server offers it. */
 class Gateway {
+  private readonly sdk: typeof Sdk;
   readonly #client: Sdk.S3Client;
   readonly #bucket: string;
   readonly #timeoutMs: number;
 
-  constructor(
-    private readonly sdk: typeof Sdk,
-    options: S3Options,
-    server: string,
-  ) {
+  constructor(sdk: typeof Sdk, options: S3Options, server: string) {
+    this.sdk = sdk;
     this.#bucket = options.bucket ?? 'tabletproof';
     this.#timeoutMs = options.timeoutMs ?? durations.clients.s3CallMs;
     this.#client = new sdk.S3Client({
@@ -132,7 +130,7 @@ class Gateway {
 /** A client over plain HTTP, with the bucket in the path. Without keys it is anonymous. It makes one attempt at each request. */
 export async function s3Client(options: S3Options): Promise<Client> {
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= 'true';
-  const sdk = await import('../../../adapters/objects/s3/bundled.ts');
+  const sdk = await import('@aws-sdk/client-s3');
   const gateways = new Map<string, Gateway>();
   function on(server: string): Gateway {
     const gateway = gateways.get(server) ?? new Gateway(sdk, options, server);
@@ -153,6 +151,7 @@ export async function s3Client(options: S3Options): Promise<Client> {
     write: (id: string, value = id) => change((gateway) => gateway.put(IDS + id, value)),
     read: async () => (await routes.read((server) => on(server).list(IDS))).map(({ name }) => name),
     readValue: async (id) => (await routes.read((server) => on(server).get(IDS + id)))?.bytes,
+    concurrentKeyWrites: true,
     putKey: (key, value) => keys.changing(key, value, () => change((gateway) => gateway.put(KEYS + key, value))),
     deleteKey: (key) => keys.changing(key, undefined, () => change((gateway) => gateway.delete(KEYS + key))),
     readKeys: () =>

@@ -44,16 +44,24 @@ export class KeyObjects {
   readonly #stored = new Map<string, string>();
   /** The keys whose last write was an acknowledged deletion, with what they held. Each deletion is an object of its own. */
   readonly #deleted = new Map<string, { readonly value: string }>();
+  /** For each key, how many writes may still take effect. One whose outcome is unknown always may. */
+  readonly #open = new Map<string, number>();
 
   /** Runs a write of a key: a deletion if there is no value. */
   async changing(key: string, value: string | undefined, write: () => Promise<Answer>): Promise<Answer> {
     this.#forget(key);
     this.#deleted.delete(key);
+    const rivals = this.#open.get(key) ?? 0;
+    const changes = this.#changes.get(key);
+    this.#open.set(key, rivals + 1);
     try {
       const answer = await write();
+      if (answer !== 'unknown') this.#open.set(key, (this.#open.get(key) ?? 1) - 1);
       const former = this.#stored.get(key);
+      // A PUT that overlaps the deletion may rightly leave the key in the listing.
+      const wasAlone = rivals === 0 && this.#changes.get(key) === changes;
       if (answer === 'ok' && value !== undefined) this.#stored.set(key, value);
-      else if (answer === 'ok' && former !== undefined) this.#deleted.set(key, { value: former });
+      else if (answer === 'ok' && former !== undefined && wasAlone) this.#deleted.set(key, { value: former });
       return answer;
     } finally {
       this.#forget(key);

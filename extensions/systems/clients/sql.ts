@@ -134,6 +134,7 @@ export async function prepareSql(
     read: () => readIds(),
     readValue: (id) => readValue(undefined, id),
     ...(options.nodes.length > 0 && { readNode: readIds, readNodeValue: readValue }),
+    concurrentKeyWrites: true,
     putKey: (key, value) => change(dialect.putKey, key, value),
     deleteKey: (key) => change(dialect.deleteKey, key),
     readKeys: (node) => select(dialect.selectKeys, node).then(textsIn),

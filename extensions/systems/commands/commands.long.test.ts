@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { redact } from '../../../adapters/secrets/redact.ts';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { allowsBootId, straceObstacle } from '../../host/fileSystem/index.ts';
@@ -98,7 +98,30 @@ describe.skipIf(await straceObstacle())('a store of two commands', () => {
     const compact = `cd "$DATA"; ${list} >.all; ${replace}`;
     const { violations, situations } = await playInFakeTime({ ...store, compact }, write, { do: 'deleteAll' });
     expect(violations).toMatchObject(expected);
-    expect([...situations.keys()]).toContain('a read found the store empty after all its data was deleted');
+    expect([...situations.keys()]).toContain('emptied');
+  });
+
+  test('may refuse to compact, and then serves on', async () => {
+    const store = { write: 'echo $ID >>log', read: 'cat log', compact: 'exit 1' };
+    const compaction = { do: 'compact', ms: 100 };
+    const { violations, obstacle } = await playInFakeTime(store, compaction, write);
+    expect([violations, obstacle]).toEqual([[], undefined]);
+  });
+
+  // Each compaction ends only once it has seen the write that is sent after its call.
+  const UNTIL_WRITTEN = 'until [ -e w2 ]; do sleep 0.01; done';
+  test.each<Partial<StoreFile>>([
+    { onlineCompaction: 'command', compact: `cd "$DATA"; ${UNTIL_WRITTEN}` },
+    {
+      onlineCompaction: 'line',
+      write: `while read -r id; do if [ $id = compact ]; then { ${UNTIL_WRITTEN}; echo $id; } & else ${SAVE} && echo $id; fi; done`,
+    },
+  ])('compacts beside its writes by a $onlineCompaction', async (online) => {
+    const store = await storeOf({ ...sound, ...online })();
+    onTestFinished(async () => void (await store.close()));
+    await store.write('w1');
+    await Promise.all([store.compact?.(), store.write('w2')]);
+    expect([typeof store.compact, await store.read()]).toEqual(['function', ['w1', 'w2']]);
   });
 
   test('is caught by a kill if it saves only when its input ends', async () => {

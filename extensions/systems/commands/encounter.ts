@@ -25,13 +25,16 @@ export interface Side {
 
 /** One side with the count of its calls. A process that is refused is started again by the next call, as a supervisor would. */
 class Party {
+  private readonly side: Side;
   takesWrites = false;
   pending = 0;
   done = 0;
   refused = 0;
   #isEnding = false;
 
-  constructor(private readonly side: Side) {}
+  constructor(side: Side) {
+    this.side = side;
+  }
 
   send(id: string, value?: string): Promise<Answer> {
     return this.#count(this.side.inTurn(() => this.side.client.send(id, value)));
@@ -77,15 +80,14 @@ class Party {
 
 /** One meeting of two processes. The kit's load supplies their writes. */
 export class Encounter {
+  private readonly settleMs: number;
   readonly #first: Party;
   readonly #second: Party;
   #isOver = false;
 
   /** @param settleMs how long a process may take to start or to end. */
-  constructor(
-    newSide: () => Side,
-    private readonly settleMs: number,
-  ) {
+  constructor(newSide: () => Side, settleMs: number) {
+    this.settleMs = settleMs;
     this.#first = new Party(newSide());
     this.#second = new Party(newSide());
   }

@@ -19,6 +19,8 @@ test.each([
   ['write: ./store write', /read/],
   [`${BOTH}compakt: ./store compact`, /compact/],
   [`${BOTH}overwrites: true`, /valueBytes/],
+  [`${BOTH}onlineCompaction: command`, /compact beside it/],
+  ['write: put $ID\nread: list\nonlineCompaction: line', /reads no lines/],
   [`${BOTH}env: {DATA: /srv}`, /the kit sets DATA/],
   [`${BOTH}notPromised: {DK-9: why}`, /DK-3/],
 ])('the flaw of %j is named', (text, message) => {

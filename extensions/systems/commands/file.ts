@@ -5,8 +5,8 @@ import { parseYaml } from '../../../adapters/documents/yaml.ts';
 import type { FileForm } from '../../../fixtures/fileForm.ts';
 import { checkOfWritten } from '../../../fixtures/schemas.ts';
 import type { Flaw } from '../../../model/util/flaw.ts';
-import { between, closed, either, flag, mapOf, number, optional, text } from '../../../model/util/schema.ts';
-import { type Commands, commandsMembers, shellCommand } from '../clients/commands.ts';
+import { between, closed, either, flag, mapOf, number, oneOf, optional, text } from '../../../model/util/schema.ts';
+import { type Commands, commandsMembers, runsForEachId, shellCommand } from '../clients/commands.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import type { Budget } from '../stores/driver/budget.ts';
 import { faults } from '../stores/faults/index.ts';
@@ -16,6 +16,7 @@ import { storeBudgetSchema } from '../stores/members.ts';
 /** As in `schemas/store.schema.json`. */
 export interface StoreFile extends Commands {
   readonly compact?: string;
+  readonly onlineCompaction?: 'line' | 'command';
   readonly setup?: string;
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   readonly budget?: Budget;
@@ -29,6 +30,10 @@ export interface StoreFile extends Commands {
 export const storeSchema = closed<StoreFile>({
   ...commandsMembers,
   compact: optional('Compacts, packs or checkpoints the data.', shellCommand),
+  onlineCompaction: optional(
+    'Compacts beside writes: `write` gets the line `compact` and prints it when done, or the command `compact` runs beside `write`.',
+    oneOf(['line', 'command']),
+  ),
   setup: optional('Runs on each new, empty $DATA, such as to create a table or to build the program.', shellCommand),
   env: optional('Further variables of all commands.', mapOf(either(text(), number, flag))),
   budget: optional('How much a fault may cost, such as the writes of the last second.', storeBudgetSchema),
@@ -40,7 +45,8 @@ export const storeSchema = closed<StoreFile>({
 
 const checkForm = checkOfWritten<StoreFile>(storeSchema.json);
 
-function* flawsIn({ overwrites, valueBytes, env = {}, notPromised = {} }: StoreFile): Generator<Flaw> {
+function* flawsIn(file: StoreFile): Generator<Flaw> {
+  const { overwrites, valueBytes, compact, onlineCompaction, env = {}, notPromised = {} } = file;
   const known = [
     ...propertiesOf(plain).map(({ id }) => id),
     ...faults.flatMap(({ name, title }) => (title ? name : [])),
@@ -52,6 +58,10 @@ function* flawsIn({ overwrites, valueBytes, env = {}, notPromised = {} }: StoreF
       found: 'ids have no values to overwrite',
       expected: 'valueBytes beside it',
     };
+  if (onlineCompaction === 'command' && compact === undefined)
+    yield { pointer: '', key: 'onlineCompaction', found: 'there is no command to run', expected: 'compact beside it' };
+  if (onlineCompaction === 'line' && runsForEachId(file))
+    yield { pointer: '', key: 'onlineCompaction', found: 'a write with $ID reads no lines', expected: 'command' };
   for (const key of Object.keys(env).filter((name) => /^(DATA|ID|VALUE)$/.test(name)))
     yield { pointer: '/env', key, found: `the kit sets ${key}`, expected: 'another variable' };
   for (const key of Object.keys(notPromised).filter((name) => !known.includes(name)))

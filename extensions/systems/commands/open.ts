@@ -11,12 +11,13 @@ import { messageOf } from '../../../fixtures/errors.ts';
 import { readAs } from '../../../fixtures/fileForm.ts';
 import { durations } from '../../host/durations.ts';
 import { CommandFailure, endOf, lastLines, type Running, tailOf } from '../../host/processes/output.ts';
-import { kill, type PipedProcess, Processes } from '../../host/processes/processes.ts';
+import { type PipedProcess, Processes } from '../../host/processes/processes.ts';
+import { kill } from '../../host/processes/realKernel.ts';
 import { noteSecretsOfFile } from '../../host/processes/settings.ts';
 import { type CommandCalls, CommandClient, type Listing, operationsOf, runsForEachId } from '../clients/commands.ts';
 import { CommandError } from '../clients/lineWriter.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
-import { type Meeting, ONLY_ONE_NODE } from '../stores/driver/library.ts';
+import type { Meeting } from '../stores/driver/library.ts';
 import type { Answer, Store } from '../stores/driver/store.ts';
 import { Encounter, type Side } from './encounter.ts';
 import { type StoreFile, storeFile } from './file.ts';
@@ -26,7 +27,13 @@ import { Turns } from './turns.ts';
 
 const NODE = 'store';
 
+/** The line that asks a running writer to compact. */
+const COMPACT = 'compact';
+
 const TO_OVERWRITE = 'add valueBytes and overwrites to the file';
+/** Why a library gets no fault that needs a second node. */
+const ONLY_ONE_NODE = 'the store has only one node';
+
 /** Reports would otherwise advise adding methods to a driver. */
 const ADVICE = {
   readValue: 'add valueBytes to the file',
@@ -49,6 +56,9 @@ function isMessage(line: string): boolean {
 
 /** The node, and the commands that run on it. */
 class CommandNode implements CommandCalls {
+  private readonly file: StoreFile;
+  private readonly folder: string;
+  private readonly processes: Processes;
   readonly settleMs: number;
   readonly #client: CommandClient;
   readonly #log: string;
@@ -61,14 +71,14 @@ class CommandNode implements CommandCalls {
   #hasSeenData = false;
   /** It takes all writes while it lasts. */
   #encounter: Encounter | undefined;
+  /** The latest command that compacts beside the writer. It never rejects. */
+  #compaction: Promise<unknown> = Promise.resolve();
 
   /** @param folder where the commands run. */
-  constructor(
-    private readonly file: StoreFile,
-    private readonly folder: string,
-    private readonly processes: Processes,
-    knowledge: LockKnowledge,
-  ) {
+  constructor(file: StoreFile, folder: string, processes: Processes, knowledge: LockKnowledge) {
+    this.file = file;
+    this.folder = folder;
+    this.processes = processes;
     this.settleMs = file.settleSeconds === undefined ? durations.commands.usualSettleMs : 1000 * file.settleSeconds;
     this.#client = new CommandClient(file, (command, variables) => this.#launch(command, variables), this.settleMs);
     this.#log = `${processes.folder(NODE)}.log`;
@@ -104,7 +114,7 @@ class CommandNode implements CommandCalls {
     this.#encounter = encounter;
     return this.#turns.alone(async () => {
       try {
-        await this.#client.endWriter();
+        await this.#endWork();
         return this.#life.end === undefined ? await encounter.play(meeting) : undefined;
       } finally {
         await encounter.end();
@@ -128,8 +138,19 @@ class CommandNode implements CommandCalls {
     });
   }
 
-  run(command: string): Promise<unknown> {
-    return this.#turns.alone(this.#withoutWriter(() => this.#client.run(command)));
+  /** Unless the file says otherwise, a compaction runs alone: the library may lock its files, or rely on one process. */
+  compact(): Promise<unknown> {
+    const { compact = '', onlineCompaction } = this.file;
+    // A library may refuse to compact, as when it has nothing to gain, and the node lives on.
+    const run = () => this.#newSide().client.run(compact);
+    if (onlineCompaction === undefined) return this.#turns.alone(this.#withoutWriter(run));
+    if (onlineCompaction === 'line') return this.#turns.beside(this.#whileUp(() => this.#client.send(COMPACT)));
+    const guarded = this.#whileUp(run);
+    return this.#turns.beside(() => {
+      const compaction = this.#compaction.then(guarded);
+      this.#compaction = compaction.catch(() => {});
+      return compaction;
+    });
   }
 
   async start(): Promise<void> {
@@ -146,11 +167,12 @@ class CommandNode implements CommandCalls {
   async shutDown(): Promise<string> {
     await this.#turns.alone(async () => {
       this.#life.end ??= 'the store is shut down';
-      await this.#client.endWriter();
+      await this.#endWork();
     });
     return 'the commands ended without being killed';
   }
 
+  /** A command that runs for each id opens the files anew, and so would be a second process beside another. */
   #inTurn(turns: Turns, write: () => Promise<Answer>): Promise<Answer> {
     return runsForEachId(this.file) ? turns.alone(write) : turns.beside(write);
   }
@@ -184,9 +206,15 @@ class CommandNode implements CommandCalls {
     return () => (life.end === undefined ? work() : Promise.reject(new Error(life.end)));
   }
 
+  /** A library may lock its files for as long as it is open. The fault `second-process` runs a read beside the writer. */
   #withoutWriter<Result>(work: () => Promise<Result>): () => Promise<Result> {
     const guarded = this.#whileUp(work);
-    return this.#whileUp(() => this.#client.endWriter().then(guarded));
+    return this.#whileUp(() => this.#endWork().then(guarded));
+  }
+
+  async #endWork(): Promise<void> {
+    await this.#compaction;
+    await this.#client.endWriter();
   }
 
   /** Data that lies elsewhere would outlive its system, and the next one would be accused of inventing it. */
@@ -231,7 +259,7 @@ class CommandNode implements CommandCalls {
 export function commandStore(path: string, changes: Partial<StoreFile> = {}): OpenSystem<Store> {
   const file = { ...readAs(storeFile, path), ...changes };
   const folder = dirname(resolve(path));
-  const { setup, compact, budget, strictPosix, serverVersion, notPromised } = file;
+  const { setup, compact, onlineCompaction, budget, strictPosix, serverVersion, notPromised } = file;
   noteSecretsOfFile([file.write, file.read, setup, compact], file.env ?? {}, folder);
   // A setup may build a program in the folder, which all open systems share.
   const setups = new Turns();
@@ -256,7 +284,7 @@ export function commandStore(path: string, changes: Partial<StoreFile> = {}): Op
       readsEndWriter: !runsForEachId(file),
       ...operations,
       ...(operations.deleteKey && { deleteId: operations.deleteKey }),
-      ...(compact !== undefined && { compact: () => node.run(compact) }),
+      ...((compact ?? onlineCompaction) !== undefined && { compact: () => node.compact() }),
       ...(budget !== undefined && { budget }),
       ...(strictPosix !== undefined && { strictPosix }),
       ...(serverVersion !== undefined && { serverVersion }),

@@ -16,15 +16,18 @@ export interface LockKnowledge {
 
 /** The lock of one folder. */
 export class StaleLock {
+  private readonly log: string;
+  private readonly settleMs: number;
+  private readonly knowledge: LockKnowledge;
   #isPossible = false;
   #refusedSinceMs: number | undefined;
 
   /** @param log the file that gets the errors of the commands. */
-  constructor(
-    private readonly log: string,
-    private readonly settleMs: number,
-    private readonly knowledge: LockKnowledge,
-  ) {}
+  constructor(log: string, settleMs: number, knowledge: LockKnowledge) {
+    this.log = log;
+    this.settleMs = settleMs;
+    this.knowledge = knowledge;
+  }
 
   /** A process may have been killed. */
   expect(): void {

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durations } from '../../host/durations.ts';
 
-/** Lines go to the one writer side by side, and each other command runs alone. */
+/** Lines go to the one writer side by side, as may a compaction, and each other command runs alone. */
 export class Turns {
   #writes = 0;
   #taken: Promise<void> | undefined;

@@ -110,6 +110,9 @@ export async function createFilesVolume(docker: Docker, lease: Lease): Promise<s
 
 /** The disks of one copy of a cluster. */
 export class Disks {
+  private readonly options: DiskOptions;
+  private readonly disks: readonly Disk[];
+  private readonly shell: Shell;
   /** By the volumes of the disks. */
   readonly #devices = new Map<string, string>();
   /** The nodes on whose disks the workload's data was seen. */
@@ -117,11 +120,11 @@ export class Disks {
   /** Older files came from the image. */
   #createdAt = '';
 
-  private constructor(
-    private readonly options: DiskOptions,
-    private readonly disks: readonly Disk[],
-    private readonly shell: Shell,
-  ) {}
+  private constructor(options: DiskOptions, disks: readonly Disk[], shell: Shell) {
+    this.options = options;
+    this.disks = disks;
+    this.shell = shell;
+  }
 
   /** Creates the disks, and a volume for each. They are removed with the lease. */
   static async create(options: DiskOptions, disks: readonly Disk[]): Promise<Disks> {

@@ -34,6 +34,7 @@ export async function dropFrom(shell: Shell, senders: readonly string[]): Promis
 
 /** The links that are cut in one copy of a cluster. */
 export class Firewall {
+  private readonly isDown: (node: string) => boolean;
   readonly holders: Holder[] = [];
   #wanted: readonly Link[] = [];
   /**
@@ -42,7 +43,9 @@ export class Firewall {
    */
   #kept: readonly Link[] = [];
 
-  constructor(private readonly isDown: (node: string) => boolean) {}
+  constructor(isDown: (node: string) => boolean) {
+    this.isDown = isDown;
+  }
 
   /** Drops the packets in exactly these directions. An empty list heals, and gives the proof of the cut that it ends. */
   async cut(links: readonly Link[]): Promise<string | undefined> {

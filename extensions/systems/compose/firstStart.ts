@@ -64,15 +64,17 @@ export async function startEmpty(blueprint: Blueprint, amend?: (file: Rewritten)
 
 /** Starts all copies of one blueprint. */
 export class FirstStart {
+  readonly blueprint: Blueprint;
+  private readonly idle: readonly string[];
   /** The copy that initialises, and what comes of that. */
   #first: { readonly stack: Stack; readonly seed: Promise<Seed | undefined> } | undefined;
   #isSeedUnfit = false;
 
   /** @param idle the services that do nothing until the kit runs a command in them. */
-  constructor(
-    readonly blueprint: Blueprint,
-    private readonly idle: readonly string[] = [],
-  ) {}
+  constructor(blueprint: Blueprint, idle: readonly string[] = []) {
+    this.blueprint = blueprint;
+    this.idle = idle;
+  }
 
   /** The copy belongs to the scope in which the caller runs. */
   async startCopy(): Promise<Started> {

@@ -20,10 +20,13 @@ function proofOf({ to, stopped, started }: RolloutStep, lost: readonly Disk[]): 
 
 /** The operator of one copy of a cluster. */
 export class ComposeOperator {
+  private readonly stack: Stack;
   /** Whether a procedure has begun, after which any node may lead. */
   hasBegun = false;
 
-  constructor(private readonly stack: Stack) {}
+  constructor(stack: Stack) {
+    this.stack = stack;
+  }
 
   /** The members of the driver. */
   get members(): Operator {

@@ -11,6 +11,9 @@ const gistOf = (line: string): string => line.replace(/[\da-f]*\d[\da-f]*/gi, ''
 
 /** The start of one copy. */
 export class StartProgress {
+  private readonly logs: () => Promise<readonly ProgramLog[]>;
+  private readonly ends: () => ReadonlyMap<string, number>;
+  private readonly now: () => number;
   readonly #said = new Set<string>();
   readonly #beganMs: number;
   #newsMs: number;
@@ -21,10 +24,13 @@ export class StartProgress {
 
   /** @param ends gives how often each node has ended by itself. */
   constructor(
-    private readonly logs: () => Promise<readonly ProgramLog[]>,
-    private readonly ends: () => ReadonlyMap<string, number>,
-    private readonly now = () => performance.now(),
+    logs: () => Promise<readonly ProgramLog[]>,
+    ends: () => ReadonlyMap<string, number>,
+    now = () => performance.now(),
   ) {
+    this.logs = logs;
+    this.ends = ends;
+    this.now = now;
     this.#beganMs = now();
     this.#newsMs = this.#beganMs;
     this.#lookedMs = this.#beganMs;

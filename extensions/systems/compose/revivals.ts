@@ -7,9 +7,12 @@ import { durations } from '../../host/durations.ts';
 
 /** The further starts in one copy of a cluster. */
 export class Revivals {
+  private readonly start: (service: string) => Promise<unknown>;
   readonly #tries = new Map<string, { readonly count: number; readonly failedMs?: number }>();
 
-  constructor(private readonly start: (service: string) => Promise<unknown>) {}
+  constructor(start: (service: string) => Promise<unknown>) {
+    this.start = start;
+  }
 
   /** What the verdict says of them. */
   get notes(): readonly string[] {

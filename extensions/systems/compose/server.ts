@@ -25,6 +25,8 @@ export interface Supervision {
 }
 
 export class Server {
+  private readonly container: Container;
+  private readonly supervision: Supervision;
   /** The exit code, while it has ended by itself and nobody will start it again. */
   exitCode: number | undefined;
   /** How often it has ended by itself and was started again, since the kit last started it. */
@@ -38,10 +40,10 @@ export class Server {
   #wasShutDown = false;
   #last: Promise<unknown> = Promise.resolve();
 
-  private constructor(
-    private readonly container: Container,
-    private readonly supervision: Supervision,
-  ) {}
+  private constructor(container: Container, supervision: Supervision) {
+    this.container = container;
+    this.supervision = supervision;
+  }
 
   /** Takes over a container that Compose has started. */
   static async of(container: Container, supervision: Supervision): Promise<Server> {

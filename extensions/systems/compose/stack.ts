@@ -73,6 +73,8 @@ const disksOf = (service: string, { disks }: Storage): readonly Disk[] => disks.
 const exitOf = (node: string, code: number): Exit => ({ node, text: `${node} ended with exit code ${code}` });
 
 export class Stack implements Resource {
+  readonly blueprint: Blueprint;
+  private readonly seed: SeedVolume | undefined;
   /** By the names of the client's endpoints, where the gate relays them. */
   readonly addresses: Record<string, Address> = {};
   readonly firewall = new Firewall((node) => this.server(node).isStopped);
@@ -102,10 +104,9 @@ export class Stack implements Resource {
   #closed: Promise<void> | undefined;
 
   /** @param seed without it, the disks start empty. */
-  constructor(
-    readonly blueprint: Blueprint,
-    private readonly seed?: SeedVolume,
-  ) {
+  constructor(blueprint: Blueprint, seed?: SeedVolume) {
+    this.blueprint = blueprint;
+    this.seed = seed;
     this.#lease = blueprint.engine.lease();
   }
 

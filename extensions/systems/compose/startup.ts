@@ -19,12 +19,12 @@ const NO_TABLE = /(table|relation) .* does(n't| not) exist/i;
 
 /** An error that waiting will hardly cure. */
 class Lasting extends Error {
+  readonly ms: number;
+
   /** @param ms for how long it is waited out nonetheless. */
-  constructor(
-    message: string,
-    readonly ms = durations.compose.lastingErrorMs,
-  ) {
+  constructor(message: string, ms = durations.compose.lastingErrorMs) {
     super(message);
+    this.ms = ms;
   }
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { note } from '../../../adapters/secrets/known.ts';
 import { durations } from '../../host/durations.ts';
 import { unshareArguments } from '../../host/network/namespaces.ts';
-import { Guard, nodeArguments } from '../../host/processes/guard.ts';
+import { Guard, moduleFile } from '../../host/processes/guard.ts';
 import { endOf } from '../../host/processes/output.ts';
 import { type Exit, Scope } from '../../host/processes/scope.ts';
 import { DriverError, within } from '../history/run.ts';
@@ -33,7 +33,7 @@ class DriverProcess {
   #idle: NodeJS.Timeout | undefined;
 
   constructor() {
-    const args = unshareArguments([process.execPath, ...nodeArguments('../loading/driverProcess', import.meta.url)]);
+    const args = unshareArguments([process.execPath, moduleFile('../loading/driverProcess', import.meta.url)]);
     const folder = mkdtempSync(join(tmpdir(), 'tabletproof-'));
     // Unprivileged servers pass through it.
     chmodSync(folder, 0o711);

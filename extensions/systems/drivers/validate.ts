@@ -23,6 +23,7 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   untestedParts: 'texts?',
   serverVersion: 'string?',
   isFromFile: 'boolean?',
+  isSimulated: 'boolean?',
   jobs: 'count?',
   close: 'function',
 };
@@ -100,9 +101,15 @@ export function nearMisses(kind: AnyKind, driver: object): readonly (readonly [g
     });
 }
 
-/** A misspelt method only leaves something untried, but a misspelt promise would get a sound system accused. */
+/** The members that say what a system promises. */
+const promises = [
+  ...['notPromised', 'budget', 'fixedLeader', 'staleReads', 'dynamicQuorum', 'lazyRepair', 'outsideVoters'],
+  ...['monotonicReads', 'isolation', 'clusterSizes', 'limits'],
+  ...['keepAtMost', 'keepsAll', 'keepDays', 'keepDaily', 'keepWeekly', 'keepMonthly'],
+];
+
+/** A misspelt method only leaves something untried. A misspelt promise would pass unchecked, or get a sound system accused. */
 function misspeltPromises(driver: SystemDriver, kind: AnyKind): readonly string[] {
-  const promises = ['fixedLeader', 'staleReads', 'dynamicQuorum', 'lazyRepair', 'budget', 'notPromised', 'keepAtMost'];
   return nearMisses(kind, driver).flatMap(([given, meant]) =>
     promises.includes(meant) ? `the kit knows no ${given} (did you mean ${meant}?)` : [],
   );

@@ -3,7 +3,7 @@
  * through which it reports. A checker has no clock and calls no driver, so a stored history gives the same results.
  */
 
-import type { Cost, FailureCause, GridCell, Hit } from '../../../engine/search/index.ts';
+import type { Cost, FailureCause, GridCell, Hit, LossExtent, Situation } from '../../../engine/search/index.ts';
 import type { Call, HistoryEvent, Opened } from './events.ts';
 
 export { harshnesses } from '../../../engine/search/index.ts';
@@ -34,8 +34,8 @@ export interface Violation {
   readonly lines?: readonly number[];
   /** All acknowledged writes that are gone. */
   readonly lost?: readonly string[];
-  /** All data has gone with them, including some that had been saved. A replay may lack the proof of that, so it is no kind of its own. */
-  readonly isDeletionOfAll?: boolean;
+  /** How much of the data has gone with them. A replay may lack the proof of that, so it is no kind of its own. */
+  readonly extent?: LossExtent | undefined;
   /** The step in which it first showed; the current one when absent. */
   readonly step?: number;
   /** Of two violations of one kind, the one with the lower number names its cause better, and is reported. */
@@ -99,7 +99,7 @@ export interface CheckContext {
   /** Counts one check of a property. */
   checked(property: string): void;
   /** These events, and the current one, show the situation of a goal: its fault has struck, and something has followed that could break a promise. */
-  saw(situation: string, ...lines: readonly number[]): void;
+  saw(situation: Situation, ...lines: readonly number[]): void;
   /** Says why a situation was not seen. It is told if the scenario ends without showing its own. */
   doubts(reason: string): void;
   /**
@@ -117,6 +117,8 @@ export interface CheckContext {
   state(fact: string, ...lines: readonly number[]): void;
   /** Says how often a fault has hit a target on this system so far. It counts if the scenario passes. */
   hit(hit: Hit): void;
+  /** Says that an operation has met a fault, by the id of their pair. It counts whether or not the scenario passes. */
+  met(pair: string): void;
   /** Counts acknowledged writes that were read after the faults had ended. They count if the scenario passes. */
   readBack(writes: number): void;
   /** Counts the forms of crash states, and those that had no time to be tried. They count if this is a fixed scenario and it passes. */

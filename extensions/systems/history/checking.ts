@@ -7,6 +7,7 @@ import {
   type GridCell,
   type Hit,
   type Incident,
+  type Situation,
 } from '../../../engine/search/index.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import type { AboutIncident, CheckContext, Checker, CostProof, Follower, RowName, View, Violation } from './checker.ts';
@@ -30,8 +31,8 @@ export interface TimelineEvent {
 export interface Observations {
   readonly events: TimelineEvent[];
   readonly violations: (Violation & { readonly step: number; readonly isProvisional?: boolean })[];
-  /** Each with the lines that show it. */
-  readonly situations: Map<string, readonly number[]>;
+  /** By their ids, each with the lines that show it. */
+  readonly situations: Map<string, Situation & { readonly lines: readonly number[] }>;
   /** Why a situation was not seen. */
   doubt?: string;
   /** Whether a wait was in vain, with calls that hung or timed out. */
@@ -54,6 +55,7 @@ export interface Observations {
   /** The sentences for the certificate, each with its lines. */
   readonly facts: Map<string, readonly number[]>;
   readonly hits: Hit[];
+  readonly pairs: Set<string>;
   readonly incidents: Incident<CostProof>[];
   readBack: number;
   forms: number;
@@ -70,6 +72,7 @@ export function noObservations(): Observations {
     cells: new Map(),
     facts: new Map(),
     hits: [],
+    pairs: new Set(),
     incidents: [],
     readBack: 0,
     forms: 0,
@@ -90,6 +93,8 @@ function mostTelling<V extends Violation>(violations: readonly V[]): V[] {
 
 /** The check of one history. */
 export class Checking implements CheckContext {
+  readonly header: Opened;
+  private readonly declared: readonly string[];
   step = -1;
   /** That of the latest event. */
   line = 0;
@@ -106,11 +111,9 @@ export class Checking implements CheckContext {
   readonly #pending = new Map<number, Call & HistoryEvent>();
 
   /** @param declared the ids of all properties of the kind. */
-  constructor(
-    readonly header: Opened,
-    private readonly declared: readonly string[],
-    checkers: readonly Checker[],
-  ) {
+  constructor(header: Opened, declared: readonly string[], checkers: readonly Checker[]) {
+    this.header = header;
+    this.declared = declared;
     this.#followers = checkers.map((checker) => checker(this));
   }
 
@@ -199,8 +202,10 @@ export class Checking implements CheckContext {
     checks.set(property, (checks.get(property) ?? 0) + 1);
   }
 
-  saw(situation: string, ...lines: readonly number[]): void {
-    if (!this.#seen.situations.has(situation)) this.#seen.situations.set(situation, inOrder([...lines, this.line]));
+  saw(situation: Situation, ...lines: readonly number[]): void {
+    const { situations } = this.#seen;
+    if (!situations.has(situation.id))
+      situations.set(situation.id, { ...situation, lines: inOrder([...lines, this.line]) });
   }
 
   doubts(reason: string): void {
@@ -224,6 +229,10 @@ export class Checking implements CheckContext {
 
   hit(hit: Hit): void {
     this.#seen.hits.push(hit);
+  }
+
+  met(pair: string): void {
+    this.#seen.pairs.add(pair);
   }
 
   readBack(writes: number): void {

@@ -106,7 +106,7 @@ export interface FaultEvent {
   readonly text: string;
   /** Absent if the nodes must go on working. */
   readonly effect?: Effect;
-  /** The nodes are not started while it lasts. */
+  /** Only released histories have it. Their nodes were not started while the fault lasted. */
   readonly cannotStart?: boolean;
   /** The directions that it affects, each as two nodes. */
   readonly links?: readonly (readonly string[])[];

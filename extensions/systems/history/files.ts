@@ -26,16 +26,18 @@ interface Stored {
 
 /** The histories of one run. The run keeps the folder of its report open for as long as they grow. */
 export class HistoryFiles {
+  readonly place: HistoryPlace;
+  private readonly mostSpareBytes: number;
   /** Why one could not be written. */
   problem: string | undefined;
   readonly #files = new Map<string, Stored>();
   readonly #shown = new Set<string>();
   #count = 0;
 
-  constructor(
-    readonly place: HistoryPlace,
-    private readonly mostSpareBytes = MOST_SPARE_BYTES,
-  ) {}
+  constructor(place: HistoryPlace, mostSpareBytes = MOST_SPARE_BYTES) {
+    this.place = place;
+    this.mostSpareBytes = mostSpareBytes;
+  }
 
   /** Those that are there, by their paths within the report. */
   get names(): readonly string[] {
@@ -61,6 +63,14 @@ export class HistoryFiles {
     if (isDue || file.buffer.length > BUFFERED_BYTES) this.#flush(name, file);
     file.isClosed = event.type === 'closed';
     if (file.isClosed) this.#prune();
+  }
+
+  /** Stores a whole history if it is the first to show one of these things. A simulation can make any other again. */
+  storeIfFirst(name: string, text: string, shown: readonly string[]): void {
+    this.keepFirst(name, shown);
+    const file = this.#files.get(name);
+    if (file?.isCited) this.#flush(name, Object.assign(file, { buffer: text, isClosed: true }));
+    else this.#files.delete(name);
   }
 
   /** Writes what is still buffered, since a report cites it. */

@@ -77,8 +77,10 @@ function spansOf(entries: readonly Entry[], endMs: number) {
   return spans.reverse();
 }
 
-const isOutage = ({ effect, links, linkEffect }: FaultEvent): boolean =>
-  effect === 'stopped' || effect === 'frozen' || (Boolean(links?.length) && linkEffect !== 'delayed');
+/** During a search of crash states no node is left that could miss the others. */
+const isOutage = ({ fault, effect, links, linkEffect }: FaultEvent): boolean =>
+  fault !== 'crash-points' &&
+  (effect === 'stopped' || effect === 'frozen' || (Boolean(links?.length) && linkEffect !== 'delayed'));
 
 function outcomeOf(violations: readonly Violation[], last: Entry | undefined): RunSummary['outcome'] {
   if (violations.length > 0) return violations.every(({ isLate }) => isLate) ? 'late' : 'fail';
@@ -92,6 +94,7 @@ function nameOf(scenario: ScenarioBegins | undefined, isFirst: boolean): string 
 
 /** Follows one history. */
 export class Journal {
+  readonly file: string;
   /** That of the latest event. */
   line = 0;
   readonly #calls = new Calls();
@@ -101,7 +104,9 @@ export class Journal {
   #openedMs = 0;
 
   /** @param file the path of the history within a report. */
-  constructor(readonly file: string) {}
+  constructor(file: string) {
+    this.file = file;
+  }
 
   take(event: HistoryEvent): void {
     this.line += 1;
@@ -128,6 +133,7 @@ export class Journal {
     cells,
     facts,
     hits,
+    pairs,
     incidents,
     readBack,
     forms,
@@ -160,6 +166,7 @@ export class Journal {
         ...(hasPassed && readBack > 0 && { readBack }),
         ...(hasPassed && isFixed && forms > 0 && { forms, untriedForms }),
         ...(hasPassed && hits.length > 0 && { hits: highestHits(hits) }),
+        ...(purpose === 'search' && pairs.size > 0 && { pairs: [...pairs].sort() }),
         ...(purpose === 'search' && incidents.length > 0 && { incidents: this.#withEvidence(incidents, began) }),
       },
       plot: this.#plotFrom(began, entries, lost),

@@ -18,11 +18,11 @@ const LONGEST_ERROR = 1000;
 
 /** The driver threw, hung or answered nonsense. That is no finding about the system. */
 export class DriverError extends Error {
-  constructor(
-    readonly method: string,
-    problem: string,
-  ) {
+  readonly method: string;
+
+  constructor(method: string, problem: string) {
     super(`${methodText(method)} ${problem}`);
+    this.method = method;
   }
 }
 
@@ -47,7 +47,7 @@ export function within<T>(ms: number, work: () => T | Promise<T>, signal?: Abort
       resolve(outcome);
     };
     const giveUp = (): void => end({ is: 'pending' });
-    const timer = setTimeout(giveUp, ms);
+    const timer = setTimeout(giveUp, Math.max(0, ms));
     signal?.addEventListener('abort', giveUp);
     (async () => await work())().then(
       (value) => end({ is: 'answered', value }),
@@ -102,6 +102,8 @@ function copyOf(value: unknown): unknown {
 
 /** One for each open system. Every wait throws `Stopped` once a promise is broken or the system is being closed. */
 export class Run {
+  readonly checking: Checking;
+  private readonly recorder: HistorySink;
   /** The driver's, or twice that where a failure is being confirmed. */
   readonly settleMs: number;
   /** A session clears this if the system has not healed, though it broke no promise that is checked. */
@@ -110,18 +112,23 @@ export class Run {
   isMeasuring = false;
   /** Whether the user waits only for the first violation. */
   isHurried = false;
+  /** Whether its time is simulated, so that no slow machine can be to blame for anything. */
+  readonly isSimulated: boolean;
   readonly pace = new Pace();
+  readonly #pollPauseMs: (spentMs: number) => number;
   #isClosed = false;
   readonly #beganMs = performance.now();
   #over = new AbortController();
   readonly #problems = new Map<string, string>();
 
-  constructor(
-    readonly checking: Checking,
-    private readonly recorder: HistorySink,
-  ) {
+  constructor(checking: Checking, recorder: HistorySink) {
+    this.checking = checking;
+    this.recorder = recorder;
     setMaxListeners(0, this.#over.signal);
     this.settleMs = checking.header.settleMs;
+    const { isSimulated, budget } = checking.header.driver;
+    this.isSimulated = isSimulated === true;
+    this.#pollPauseMs = (this.isSimulated && budget === undefined ? durations.simulation : durations.calls).pollPauseMs;
     this.record(checking.header);
   }
 
@@ -170,7 +177,7 @@ export class Run {
   end(obstacle?: string): Observations {
     const violation = this.checking.failure;
     const why = violation ? `${violation.property} failed before the scenario had ended` : obstacle;
-    const overload = violation && this.pace.overload;
+    const overload = violation && !this.isSimulated && this.pace.overload;
     const ended = {
       type: 'ended',
       ...(why && { obstacle: why }),
@@ -284,7 +291,7 @@ export class Run {
       const spentMs = performance.now() - beganMs;
       if (await holds()) return true;
       if (spentMs > ms) return false;
-      await this.sleep(durations.calls.pollPauseMs(spentMs));
+      await this.sleep(this.#pollPauseMs(spentMs));
     }
   }
 
@@ -294,7 +301,8 @@ export class Run {
    */
   async waitFor(what: string, holds: Work<boolean>, ms = this.settleMs, overtimeMs = () => 0): Promise<boolean> {
     const [since, beganMs] = [this.line, performance.now()];
-    const isLate = !(await this.until(holds, ms));
+    // On real processes, a missed deadline counts once it recurs with twice the time. A simulation gives that at once.
+    const isLate = !(await this.until(holds, this.isSimulated ? 2 * ms : ms));
     const waited = () => ({ type: 'waited', since, ms: Math.round(performance.now() - beganMs), isLate }) as const;
     const extraMs = isLate ? overtimeMs() : 0;
     if (extraMs > 0) this.record({ ...waited(), for: `${what} overdue` });

@@ -96,7 +96,7 @@ export const historyEventSchema = tagged<HistoryEvent, 'type'>('type', {
       nodes: texts,
       text: words,
       effect: optional(oneOf(effects)),
-      cannotStart: optional('The nodes are not started while it lasts.', flag),
+      cannotStart: optional('Only in older histories: the nodes were not started while it lasted.', flag),
       links: optional('The directions that it affects, each as two nodes.', listOf(texts)),
       linkEffect: optional('`cut` when absent.', oneOf(linkEffects)),
     },

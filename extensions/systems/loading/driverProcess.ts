@@ -10,7 +10,7 @@ import { Scope } from '../../host/processes/scope.ts';
 import { batching, type DriverFile, type DriverService, type Notice, type ServiceCall } from '../drivers/channel.ts';
 import { equipmentFor, type Members, membersIn, supplied } from '../drivers/supply.ts';
 import { withCauses } from '../history/run.ts';
-import { type LoadedDriver, loadDriver } from './load.ts';
+import { expectExported, type LoadedDriver, loadDriver } from './load.ts';
 
 let loaded: LoadedDriver | undefined;
 let scope = new Scope();
@@ -34,15 +34,10 @@ function tellExits(): void {
   toldExits = text;
 }
 
-/** A test that wraps the file's driver would otherwise get a verdict on another system. */
-async function load({ target, functionName }: DriverFile): Promise<LoadedDriver> {
-  const found = await loadDriver(target);
-  // Each compiler has its own name for an anonymous default export.
-  const [given, exported] = [functionName, found.functionName].map((name) => (name?.includes('default') ? '' : name));
-  if (given === undefined || given === exported) return found;
-  throw new Error(
-    `these faults load the driver from ${target}, so the system must be the very function that it exports`,
-  );
+async function load(file: DriverFile): Promise<LoadedDriver> {
+  const found = await loadDriver(file.target);
+  expectExported(file, found.functionName, 'these faults load');
+  return found;
 }
 
 const service: DriverService = {

@@ -12,6 +12,7 @@ import { loadModule } from '../../../fixtures/loadModule.ts';
 import { isStoreFile } from '../commands/names.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
 import type { ComposeSystem } from '../compose/open.ts';
+import type { DriverFile } from '../drivers/channel.ts';
 import { stdioSystem } from '../drivers/stdio/open.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 
@@ -63,9 +64,28 @@ export async function loadDriver(name: string, { isForDoctor = false } = {}): Pr
   if (/\.ya?ml$/i.test(name)) return loadYaml(name, isForDoctor);
   if (/\.(ba)?sh$/.test(name))
     throw new UsageError('a backup script needs a job file; `tabletproof init backup` writes one');
+  return loadExport(name, loadModule);
+}
+
+/**
+ * Loads a driver that is a module, with an export of its name after `#`.
+ * @throws UsageError if it exports no such function.
+ */
+export async function loadExport(name: string, load: (path: string) => Promise<object>): Promise<LoadedDriver> {
   const [, source = name, exported = 'default'] = /^(.+)#(\w+)$/.exec(name) ?? [];
-  const open: unknown = Reflect.get(await loadModule(source), exported);
+  const open: unknown = Reflect.get(await load(source), exported);
   if (typeof open !== 'function')
     throw new UsageError(`the ${exported} export of ${source} must be a function that opens a new system`);
   return { open: (...size) => open(...size), source, functionName: open.name };
+}
+
+/**
+ * A test that wraps the file's driver would otherwise get a verdict on another system.
+ * @param loader completes "... the driver from its file".
+ */
+export function expectExported({ target, functionName }: DriverFile, found: string | undefined, loader: string): void {
+  // Each compiler has its own name for an anonymous default export.
+  const [given, exported] = [functionName, found].map((name) => (name?.includes('default') ? '' : name));
+  if (given !== undefined && given !== exported)
+    throw new Error(`${loader} the driver from ${target}, so the system must be the very function that it exports`);
 }

@@ -5,15 +5,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { owingVerdict } from '../../../adapters/module/exiting.ts';
-import {
-  type CaseResult,
-  type CaseVerdict,
-  caseLimits,
-  caseVerdict,
-  judgedProperties,
-  searchCases,
-  uncheckedIn,
-} from '../../../engine/search/index.ts';
+import { type CaseResult, caseLimits, searchCases } from '../../../engine/search/index.ts';
+import { type CaseVerdict, caseVerdict } from '../../../engine/verdict/cases.ts';
 import { expectKnownOptions, type OptionNames } from '../../../model/util/options.ts';
 import { notTriedIn } from '../../../reports/cases/figures.ts';
 import { historiesAt } from '../../../reports/cases/histories.ts';
@@ -27,11 +20,11 @@ import { JointTarget } from './jointTarget.ts';
 import { openTarget } from './openTarget.ts';
 import type { SystemFailure } from './outcome.ts';
 import type { Omission, Selection } from './plan.ts';
+import { PlannedTarget } from './plannedTarget.ts';
 import { recheck } from './recheck.ts';
-import { SystemTarget } from './target.ts';
 
 /** How thoroughly a system is checked. */
-export interface SystemOptions extends Selection {
+export interface SystemOptions extends Omit<Selection, 'excusesLosses'> {
   /** The same driver as a target, such as `system:valkey.ts`. Faults of network and disks load it in another process. */
   readonly replayTarget?: string;
   /** 1 when absent. */
@@ -46,6 +39,8 @@ export interface SystemOptions extends Selection {
   readonly timeLimitMs?: number;
   /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
   readonly jobs?: number;
+  /** Runs the driver and its Node.js programs in a deterministic simulation: on all cores if `replayTarget` names its file. */
+  readonly simulate?: boolean;
   /** Ends the search at the first violation. */
   readonly bail?: boolean;
 }
@@ -63,6 +58,7 @@ export const systemOptionNames: OptionNames<SystemOptions> = {
   shrinkExecutions: true,
   timeLimitMs: true,
   jobs: true,
+  simulate: true,
   bail: true,
 };
 
@@ -71,6 +67,15 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
   readonly omitted: readonly Omission[];
   /** What the verdict does not cover, beside the `unproven` claims. */
   readonly notTried?: readonly string[];
+}
+
+async function opened(system: OpenSystem, options: SystemOptions): Promise<SearchedSystem> {
+  const name = options.replayTarget?.replace(/^system:/, '');
+  const file = name ? { target: name, functionName: system.name } : undefined;
+  if (!options.simulate)
+    return openTarget(withNemesis(system, options.nemesis, file), await system.backups?.(), options);
+  const { SimulatedTarget } = await import('./simulated/target.ts');
+  return SimulatedTarget.open({ open: system, file }, { ...options, firstSystems: Number.POSITIVE_INFINITY });
 }
 
 /**
@@ -82,11 +87,16 @@ export async function searchSystem(
   options: SystemOptions & Pick<HistoryPlace, 'out'>,
   usualTimeMs?: number,
 ) {
-  const file = options.replayTarget?.replace(/^system:/, '');
-  const open = withNemesis(system, options.nemesis, file ? { target: file, functionName: system.name } : undefined);
-  const target: SearchedSystem = await openTarget(open, await system.backups?.(), options).catch(unopened);
+  const target: SearchedSystem = await opened(system, options).catch(unopened);
   const { seed = 1, timeLimitMs = usualTimeMs } = options;
-  const searching = searchCases(target, { ...options, ...caseLimits(target.defaults, options), seed, timeLimitMs });
+  const limits = caseLimits(target.defaults, options);
+  const searching = searchCases(target, {
+    ...options,
+    ...limits,
+    bail: options.bail ?? limits.bail,
+    seed,
+    timeLimitMs,
+  });
   return { target, seed, result: await searching.finally(() => target.close?.()) };
 }
 
@@ -102,20 +112,19 @@ export function checkSystem(open: OpenSystem, options: SystemOptions = {}): Prom
     return systemResult(
       target,
       result,
-      target instanceof SystemTarget || target instanceof JointTarget ? target.omitted : [],
+      target instanceof PlannedTarget || target instanceof JointTarget ? target.omitted : [],
     );
   });
 }
 
 function systemResult(
-  target: Pick<SearchedSystem, 'properties' | 'notSelected' | 'notTried' | 'faults'>,
+  target: Pick<SearchedSystem, 'properties' | 'notSelected' | 'notTried' | 'usualLimits' | 'pairs' | 'faults'>,
   result: CaseResult<SystemScenario, SystemFailure>,
   omitted: readonly Omission[],
 ): SystemResult {
-  const verdict = caseVerdict(judgedProperties(target, result), result);
-  const reasons = uncheckedIn(verdict);
+  const verdict = caseVerdict(target.properties, result, target.notSelected);
   const unchecked = target.properties.flatMap(({ id, title, subjects = [] }): readonly Omission[] => {
-    const reason = reasons.get(id);
+    const { reason } = verdict.properties.find((each) => each.id === id && each.reasonId === 'not-applicable') ?? {};
     return reason === undefined ? [] : [{ id, title, subjects, status: 'not checked', reason }];
   });
   return { ...result, ...verdict, omitted: [...omitted, ...unchecked], notTried: notTriedIn(target, result) };

@@ -42,7 +42,7 @@ test('a fault does not end another one that has the same effect on the same node
     { ...on, fault: 'clock-jump', edge: 'begins' },
     { ...on, fault: 'clock-jump', edge: 'ends' },
   ).view(Outages);
-  expect(outages.all).toMatchObject([{ fault: 'disk-full', node: 'b', cannotStart: true }]);
+  expect(outages.all).toMatchObject([{ fault: 'disk-full', node: 'b' }]);
 });
 
 test('delayed links are not taken for cut ones, and do not end a partition', () => {

@@ -40,7 +40,7 @@ function faultChecks(driver: SystemDriver, { offered }: Plan): readonly Check[] 
     if (advice !== undefined) return { level: 'warning', found: 'is not available', advice };
     return { level: 'ok', found: 'this machine allows it' };
   };
-  const known = 'nodes' in offered ? [...supplies.keys()] : [];
+  const known = 'nodes' in offered && !offered.isSimulated ? [...supplies.keys()] : [];
   return known.map((fault) => ({ name: `--nemesis ${fault}`, run: () => examine(fault) }));
 }
 
@@ -64,6 +64,8 @@ export function doctorChecks(
       stated(id, { level: status === 'not checked' ? 'warning' : 'ok', found: `${status}: ${reason}` }),
     ),
     ...faultChecks(driver, plan),
-    ...plan.notTried.map((found) => stated('not tried', { level: misspelt.includes(found) ? 'warning' : 'ok', found })),
+    ...[...plan.notTried, ...plan.usualLimits].map((found) =>
+      stated('not tried', { level: misspelt.includes(found) ? 'warning' : 'ok', found }),
+    ),
   ];
 }

@@ -197,3 +197,10 @@ test('a loss without a fault comes first, then one after a kill, then one after 
   const report = reportOf({ ...lossy, result: { ...lossy.result, findings } });
   expect(report.findings.map(({ failure }) => failure.kind)).toEqual(gravestFirst);
 });
+
+test('what a scenario has not shown is said in words', async () => {
+  const record = await recordOf(() => forgetting(() => false), { scenarios: ['crash-all'] });
+  const goals = record.result.goals.map((goal) => ({ ...goal, proof: ['a write was refused'], proofIds: ['refused'] }));
+  const screen = screenOf({ ...record, result: { ...record.result, goals } });
+  expect(screen).toContain('Not seen: that a write was refused.');
+});

@@ -3,6 +3,7 @@ import { fixtureFormat } from '../../../fixtures/caseFixture.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
 import { between, listOf, objectOf, optional, type SchemaOf, text, unionOf } from '../../../model/util/schema.ts';
 import { kinds } from '../drivers/kinds.ts';
+import { LARGEST_SEED } from '../scenarios/arbitrary.ts';
 import type { AnyKind, SystemScenario } from '../scenarios/kind.ts';
 
 function members({ stepSchema }: AnyKind) {
@@ -13,6 +14,7 @@ function members({ stepSchema }: AnyKind) {
     name,
     only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
     nodes: optional('The size of the cluster, one of the `clusterSizes` of the driver.', between(1, 99)),
+    seed: optional('Decides all timing and randomness under `--simulate`.', between(0, LARGEST_SEED)),
     earlier: optional(
       'Scenarios that are played first, on a fresh system.',
       listOf(objectOf({ id, name, steps }, false)),

@@ -69,6 +69,24 @@ test('a store that drops only its oldest writes has not deleted all', async () =
   expect(result.findings.map(({ scenario }) => scenario.harm)).toEqual(['acknowledged writes are lost']);
 });
 
+test('nor has it lost everything since its last save, which a store that never saves has', async () => {
+  const open = () => {
+    const dropped = new Set<string>();
+    const store = slow(() => false);
+    const read = async () => (await store.read()).filter((id) => !dropped.has(id));
+    async function stop(node: string) {
+      dropped.add((await read())[0] ?? '');
+      await store.stop(node);
+    }
+    return { ...store, stop, read, readNode: read };
+  };
+  const underLoad = { scenarios: ['crash-all'] };
+  expect(lostIn(await recordOf(open, underLoad))).toEqual([expect.stringMatching(/^at least 1, .*newer ones stayed/)]);
+  expect(lostIn(await recordOf(() => slow(() => true), underLoad))).toEqual([
+    expect.stringMatching(/^everything since its last save/),
+  ]);
+});
+
 test('writes that a later read has are said to lag, and not to be lost', async () => {
   const open = () => {
     let staleReads = 0;
@@ -103,9 +121,17 @@ test.each([
   '[Warning] The option is deprecated and was removed in a future release',
   '1:M 04 Jan 2027 09:00:01.183 # WARNING Memory overcommit must be enabled',
   '[INF] Deleted 3 old segments',
+  'WARN dropped internal Raft message since sending buffer is full',
 ])('the line "%s" is no warning of a loss', (text) => {
   expect(warningsOfLoss([{ name: 'a', text }])).toEqual([]);
 });
+
+test.each(['WARNING: dropping 3 records', '[WARN] skipped 4096 bytes of the journal'])(
+  'the line "%s" is a warning of a loss',
+  (text) => {
+    expect(warningsOfLoss([{ name: 'a', text }])).toEqual([`the log of a has the warning: ${text}`]);
+  },
+);
 
 test('a loss before any scenario is charged to no fault, and ends the run early', async () => {
   let opened = 0;
@@ -126,6 +152,18 @@ test('a loss before any scenario is charged to no fault, and ends the run early'
   expect(opened).toBeLessThan(5);
 });
 
+test('the row of a fault is not charged with a loss that needs none', () => {
+  const findings = neverSaving.result.findings.map((each) => ({
+    ...each,
+    scenario: { ...each.scenario, isFaultless: true },
+  }));
+  const textsIn = (record: CaseRecord) =>
+    incidentsIn(record).flatMap(({ fault, costs }) => (fault ? costs[0]?.text : []));
+  const isDoubted = expect.stringMatching(/maybe not by this fault$/);
+  expect(textsIn({ ...neverSaving, result: { ...neverSaving.result, findings } })).toEqual([isDoubted, isDoubted]);
+  expect(textsIn(neverSaving)).not.toContainEqual(isDoubted);
+});
+
 function row(fault: string, cost: Pick<Cost, 'ms' | 'isUnbounded'>): Incident {
   const evidence = { situation: '', file: 'histories/1.jsonl', lines: [1] };
   return { happened: fault, times: 1, fault, costs: [{ column: WRITES_LOST, text: '', harm: 1, evidence, ...cost }] };
@@ -141,6 +179,22 @@ test.each<[string, readonly Incident[], boolean]>([
   ['a bound beyond any budget', [row('crash', { ms: { atLeast: 142_000, atMost: 150_000 } })], false],
 ])('a budget for %s', (_, rows, isProposed) => {
   expect(budgetRemarks(rows)).toEqual(isProposed ? [expect.stringContaining('crash: { lostMs: 2000 }')] : []);
+});
+
+test('losses under the same other faults are one fact, and stay apart from those under different ones', () => {
+  const keyOf = (kind: string, ...faults: readonly ('partition' | 'freeze')[]) => {
+    const steps = faults.map((fault) => ({ do: fault, nodes: ['a'] }));
+    return likenessOf(
+      { property: 'DU-1', kind },
+      steps,
+      slow(() => false),
+    )?.key;
+  };
+  const [lost, back] = ['acknowledged write lost', 'deleted key is back'];
+  expect(keyOf(lost, 'partition')).toEqual(expect.any(String));
+  expect(keyOf(back, 'partition', 'partition')).toBe(keyOf(lost, 'partition'));
+  expect(keyOf(lost, 'freeze')).not.toBe(keyOf(lost, 'partition'));
+  expect(keyOf(lost, 'freeze', 'partition')).not.toBe(keyOf(lost, 'partition'));
 });
 
 test('violations with one harm and one fault are one finding, and another harm or fault stays apart', () => {
@@ -162,7 +216,7 @@ test('violations with one harm and one fault are one finding, and another harm o
     );
     return reportOf({ ...neverSaving, result: { ...neverSaving.result, findings } });
   };
-  const { findings, changes, properties } = findingsOn(['a']);
+  const { findings, changes, result } = findingsOn(['a']);
   expect(findings.map(({ heading }) => heading)).toEqual([
     'Violation: write lost after it was read (DU-1)',
     'Violation: acknowledged writes are lost (DK-1, DU-1)',
@@ -170,6 +224,6 @@ test('violations with one harm and one fault are one finding, and another harm o
   ]);
   expect(findings[1]?.failure.message).toMatch(/"real power loss" .*"deletions" \(deleted key is back\)/);
   expect(changes?.proposed).toHaveLength(seen.length);
-  expect(properties.find(({ id }) => id === 'DU-1')?.verdict).toBe('fail');
+  expect(result.properties.find(({ id }) => id === 'DU-1')?.verdict).toBe('fail');
   expect(findingsOn(['a', 'b', 'c']).findings).toHaveLength(4);
 });

@@ -86,6 +86,11 @@ async function closeDriver(driver: unknown, scope: Scope, ms = durations.runner.
 
 /** Plays scenarios one after the other, for as long as they pass. */
 export class Instance {
+  readonly driver: SystemDriver;
+  readonly kind: AnyKind;
+  private readonly scope: Scope;
+  private readonly aliases: ReadonlyMap<string, string>;
+  startMs: number;
   /** What the answers after the last scenario have shown. It is set by `close`. */
   afterwards: Observations | undefined;
   #attached: Attached | undefined;
@@ -95,12 +100,18 @@ export class Instance {
 
   /** @param startMs how long `open` has taken. The wait for the first write is added later. */
   private constructor(
-    readonly driver: SystemDriver,
-    readonly kind: AnyKind,
-    private readonly scope: Scope,
-    private readonly aliases: ReadonlyMap<string, string>,
-    public startMs: number,
-  ) {}
+    driver: SystemDriver,
+    kind: AnyKind,
+    scope: Scope,
+    aliases: ReadonlyMap<string, string>,
+    startMs: number,
+  ) {
+    this.driver = driver;
+    this.kind = kind;
+    this.scope = scope;
+    this.aliases = aliases;
+    this.startMs = startMs;
+  }
 
   /** @throws DriverError if `open` throws, hangs or gives no valid driver. */
   static async open(
@@ -178,10 +189,15 @@ export class Instance {
     return { ...played, obstacle, logs: await logTails(this.scope) };
   }
 
-  /** Gives the problem with the driver's `close`, if there was one. */
-  close(): Promise<string | undefined> {
+  /** No further event is recorded, and no further scenario played. */
+  endHistory(): void {
     this.#isHealthy = false;
     this.afterwards ??= this.#attached?.run.close();
+  }
+
+  /** Gives the problem with the driver's `close`, if there was one. */
+  close(): Promise<string | undefined> {
+    this.endHistory();
     const limitMs = durations.runner.removalMs(this.driver.settleMs, this.startMs);
     this.#closing ??= closeDriver(this.driver, this.scope, limitMs);
     return this.#closing;
@@ -215,7 +231,7 @@ export class Instance {
   async #playAll({ id, name, only, steps }: SystemScenario, { run, session }: Attached): Promise<undefined> {
     if (run.step < 0) {
       const beganMs = performance.now();
-      await session.heal();
+      await (session.open?.(steps) ?? session.heal());
       this.startMs += performance.now() - beganMs;
     }
     // The restarts with which a cluster has come up are not the doing of its first scenario.

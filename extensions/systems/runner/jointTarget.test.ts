@@ -1,9 +1,10 @@
 /** A store and its backup service get one verdict, also from their stored histories. */
+
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
-import { caseVerdict } from '../../../engine/search/index.ts';
+import { caseVerdict } from '../../../engine/verdict/cases.ts';
 import type { Backups, SourceFault } from '../backups/driver.ts';
 import type { MachineFaults } from '../stores/driver/store.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';

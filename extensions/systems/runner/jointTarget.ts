@@ -20,11 +20,13 @@ export interface TargetPart {
 
 /** Draws the scenarios of the main part, since the others have only fixed ones. */
 class JointScenarios extends fc.Arbitrary<SystemScenario> {
-  constructor(
-    private readonly main: SystemTarget,
-    private readonly partFor: (scenario: SystemScenario) => SystemTarget,
-  ) {
+  private readonly main: SystemTarget;
+  private readonly partFor: (scenario: SystemScenario) => SystemTarget;
+
+  constructor(main: SystemTarget, partFor: (scenario: SystemScenario) => SystemTarget) {
     super();
+    this.main = main;
+    this.partFor = partFor;
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {
@@ -42,6 +44,8 @@ class JointScenarios extends fc.Arbitrary<SystemScenario> {
 
 /** The limits of the search are those of the main part. The fixed scenarios of the further parts run first. */
 export class JointTarget implements SearchedSystem {
+  private readonly main: SystemTarget;
+  private readonly further: readonly TargetPart[];
   readonly attempts = ATTEMPTS;
   readonly sizeOf = sizeOf;
   readonly withEarlier = withEarlier;
@@ -58,16 +62,16 @@ export class JointTarget implements SearchedSystem {
   readonly notSelected;
   readonly notTried;
   readonly usualLimits;
+  readonly pairs;
   readonly machineLimits;
   readonly systemName;
   readonly notes;
   readonly faults;
   readonly #parts: readonly SystemTarget[];
 
-  constructor(
-    private readonly main: SystemTarget,
-    private readonly further: readonly TargetPart[],
-  ) {
+  constructor(main: SystemTarget, further: readonly TargetPart[]) {
+    this.main = main;
+    this.further = further;
     const others = further.map(({ target }) => target);
     this.#parts = [main, ...others];
     this.defaults = main.defaults;
@@ -84,6 +88,7 @@ export class JointTarget implements SearchedSystem {
     this.notSelected = scope.notSelected;
     this.notTried = scope.notTried;
     this.usualLimits = scope.usualLimits;
+    this.pairs = scope.pairs;
     this.machineLimits = scope.machineLimits;
     this.systemName = scope.systemName;
     this.notes = scope.notes;
@@ -103,6 +108,10 @@ export class JointTarget implements SearchedSystem {
       })),
     );
     return [...this.main.checks, ...ofFurther];
+  }
+
+  generated(seed: number, nth: number): SystemScenario {
+    return this.main.generated(seed, nth);
   }
 
   canRun(scenario: SystemScenario): boolean {
@@ -125,7 +134,12 @@ export class JointTarget implements SearchedSystem {
   }
 
   check(scenario: SystemScenario, run: SystemRun): Checked<SystemFailure> {
-    return this.#partFor(scenario).check(scenario, run);
+    const part = this.#partFor(scenario);
+    const checked = part.check(scenario, run);
+    // What a further part loses makes no loss of the main part a lesser one.
+    return part === this.main
+      ? checked
+      : { ...checked, failures: checked.failures.map(({ endsSearch: _, ...rest }) => rest) };
   }
 
   cut(scenario: SystemScenario, failure: SystemFailure): SystemScenario {
@@ -138,6 +152,10 @@ export class JointTarget implements SearchedSystem {
 
   beyond(scenario: SystemScenario, failures: readonly CaseFailure[]): SystemScenario | undefined {
     return this.#partFor(scenario).beyond(scenario, failures);
+  }
+
+  without(scenario: SystemScenario, properties: readonly string[]): SystemScenario {
+    return this.#partFor(scenario).without(scenario, properties);
   }
 
   async finish(): Promise<void> {

@@ -75,13 +75,17 @@ const WARNING = /\b(WARN(ING)?|WRN|ERR)\b|\b[Ww]arning[:\]]|"(s|level)":\s*"(W|w
 /** How they say that they give data up. */
 const GIVES_UP =
   /\b(orphan|discard|truncat(ed|ing)|delet(ed|ing)|purg(ed|ing)|remov(ed|ing)|wip(ed|ing)|corrupt|roll(ed|ing) back)/i;
+/** These words are said of connections and messages too, so they count only with a word for data. */
+const DROPS_DATA = /\b(dropp|skipp)(ed|ing) \d+ (\w+ )?(record|entr(y|ie)|byte|key|row|write|transaction)s?\b/i;
 /** What such words say of settings and features at each start. */
 const OF_FEATURES = /deprecat|future (release|version)|be removed/i;
 
 /** The last warning of each server that it has given data up. Its other errors hardly say why it has lost a write. */
 export function warningsOfLoss(logs: readonly ProgramLog[] = []): readonly string[] {
   const isTelling = (line: string): boolean =>
-    (WARNING.test(line) || ERROR.test(line)) && GIVES_UP.test(line) && !OF_FEATURES.test(line);
+    (WARNING.test(line) || ERROR.test(line)) &&
+    (GIVES_UP.test(line) || DROPS_DATA.test(line)) &&
+    !OF_FEATURES.test(line);
   const warnings = logs.flatMap(({ name, text }) => {
     const line = messageLines(text).findLast(isTelling);
     return line === undefined ? [] : `the log of ${name} has the warning: ${quoted(line)}`;

@@ -18,7 +18,9 @@ test('a store names the faults that need a package, unless nobody wants them', (
     ['disk-full', { reason: 'add fillDisk to the driver', isOfMachine: false }],
   ]);
   const store = supplied(membersIn(forgetting(() => false)), new Machine([]), wanted);
-  expect(limitsOf(store)).toEqual([{ fault: 'power', what: 'power loss on real disks', remedy: 'install xfsprogs' }]);
+  expect(limitsOf(store)).toEqual([
+    { fault: 'power', what: 'power loss of running nodes', remedy: 'install xfsprogs' },
+  ]);
   expect(limitsOf(store, { nemesis: 'none' })).toEqual([]);
   expect(limitsOf({ ...store, notPromised: { power: 'it never syncs' } })).toEqual([]);
 });

@@ -7,7 +7,8 @@ import { namedBy } from '../scenarios/fixedScenario.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import { JointTarget } from './jointTarget.ts';
 import { NothingSelected, type Selection, SelectionError } from './plan.ts';
-import { SystemTarget, type TargetOptions } from './target.ts';
+import type { TargetOptions } from './plannedTarget.ts';
+import { SystemTarget } from './target.ts';
 
 /** What a selection leaves of one part; undefined if it names only what belongs to the other. */
 function selectionFor(isBackups: boolean, { suites, properties, scenarios }: Selection): Selection | undefined {

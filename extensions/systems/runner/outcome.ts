@@ -5,6 +5,7 @@
  */
 
 import type { CaseFailure, Checked, RunSummary } from '../../../engine/search/index.ts';
+import type { Diagram } from '../../../reports/cases/diagram.ts';
 import type {
   FailureProof,
   Likeness,
@@ -24,7 +25,7 @@ import {
   type SystemScenario,
   unnamed,
 } from '../scenarios/kind.ts';
-import { isLibrary, ONLY_ONE_NODE } from '../stores/driver/library.ts';
+import { isLibrary } from '../stores/driver/library.ts';
 import type { Played } from './instance.ts';
 import { errorsOfNamed, warningsOfLoss } from './logs.ts';
 import type { Plan } from './plan.ts';
@@ -42,12 +43,16 @@ export interface SystemRun extends Played {
   readonly isSaidToFail?: boolean;
   /** Of the earlier scenarios that it has brought along. */
   readonly before?: readonly RunSummary[];
+  /** That of its world, if it was simulated. */
+  readonly seed?: number;
+  /** For each violation, what has led to it in that world. */
+  readonly diagrams?: readonly Diagram[];
 }
 
 /** A broken promise, with what led to it. */
 export interface SystemFailure
   extends CaseFailure,
-    Pick<SystemRun, 'played'>,
+    Pick<SystemRun, 'played' | 'seed'>,
     Pick<Violation, 'advice' | 'proofCommand'> {
   /** The index of its step: -1 before the first, and the number of steps during the final healing. */
   readonly step: number;
@@ -58,6 +63,7 @@ export interface SystemFailure
   /** The steps that were begun, with the names of their nodes. */
   readonly stepTexts?: readonly string[] | undefined;
   readonly proof?: FailureProof | undefined;
+  readonly diagram?: Diagram | undefined;
   readonly likeness?: Likeness | undefined;
 }
 
@@ -96,13 +102,19 @@ export function checkedRun(
     return [told, ...(lost === undefined ? errorsOfNamed(told, logs, isLate) : warningsOfLoss(logs))].join('; ');
   };
   const stepsUpTo = (step: number) => (played.at(-1) ?? scenario).steps.slice(0, step + 1);
-  const weightOf = ({ lost, step, harshness, isDeletionOfAll }: Played['violations'][number]) => {
+  const weightOf = ({ lost, step, harshness, extent }: Played['violations'][number]) => {
     if (lost === undefined || harshness !== undefined) return undefined;
     const taken = kind.harshnessOf?.(stepsUpTo(step));
     // Most stores lose something at a power loss, which must not stand for a loss that needs none.
     const precedence = Number(taken === harshnesses.power);
     // Nor must the loss of some writes stand for that of all data.
-    return { harshness: taken, precedence: isDeletionOfAll ? precedence - 2 : precedence };
+    const levels = new Set(stepsUpTo(step).flatMap((each) => kind.harshnessOf?.([each]) ?? []));
+    const milderFaults = [...levels].filter((level) => level !== taken && level !== harshnesses.none).sort();
+    return {
+      harshness: taken,
+      ...(milderFaults.length > 0 && { milderFaults }),
+      precedence: extent === 'all saved' ? precedence - 2 : precedence,
+    };
   };
   // Nothing could follow an outage, and a search of crash states goes on by itself.
   const hasEndedEarly = ({
@@ -117,6 +129,12 @@ export function checkedRun(
     if (blame === undefined) return violation;
     return { ...violation, message: `${blame.circumstance}, ${violation.message}`, advice: blame.advice };
   };
+  // The fault of an earlier scenario on the same system may be the cause.
+  const hadNoFault = played
+    .slice(0, -1)
+    .every(({ steps: earlier }) => kind.harshnessOf?.(earlier) === harshnesses.none);
+  const needsNoFault = (violation: Played['violations'][number]): boolean =>
+    hadNoFault && !violation.isNote && (violation.harshness ?? weightOf(violation)?.harshness) === harshnesses.none;
   const likenessOf = (violation: Omit<Played['violations'][number], 'message'>) =>
     kind.likenessOf?.(violation, stepsUpTo(violation.step), offered);
   const failures = run.violations.map(blamed).map(({ isLate, message, ...violation }, nth) => ({
@@ -124,9 +142,11 @@ export function checkedRun(
       ...weightOf({ message, ...violation }),
       ...violation,
       message: violation.steps ? message : withCauses(message, violation.lost, isLate),
-      ...doubtsAbout({ ...violation, ...(isLate && { isLate }) }, run),
+      ...(!offered.isSimulated && doubtsAbout({ ...violation, ...(isLate && { isLate }) }, run)),
+      ...(run.seed !== undefined && { seed: run.seed }),
       mayHideWorse: violation.lost === undefined,
       ...(violation.step < 0 && !violation.steps && { isBeforeCase: true }),
+      ...(needsNoFault({ message, ...violation }) && { endsSearch: true }),
       ...(hasEndedEarly(violation) && { hasEndedEarly: true }),
     },
     ...{
@@ -136,25 +156,33 @@ export function checkedRun(
       likeness: likenessOf(violation),
       stepTexts: violation.steps ? undefined : account?.stepTexts,
       proof: account?.proofs[nth],
+      diagram: run.diagrams?.[nth],
     },
   }));
   // Of several alternatives, a sound system may be unable to show the situation in one.
-  const sought = goals.filter(({ cases, isOptional }) => !isOptional && cases.every((each) => each.id === id));
-  const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation));
+  const sought = goals.filter(
+    ({ cases, isOptional }) => !isOptional && cases.length > 0 && cases.every((each) => each.id === id),
+  );
+  const isInVain = sought.length > 0 && !sought.some(({ situation }) => run.situations.has(situation.id));
   const { notInjected, impossible, notChecked } = run;
   const inVain = isInVain ? (run.doubt ?? `"${name}" ended without showing its situation`) : undefined;
   const obstacle = run.obstacle ?? notInjected ?? impossible ?? inVain;
   const hasPassed = account !== undefined && run.obstacle === undefined && failures.length === 0;
   const evidence =
     hasPassed && notInjected === undefined
-      ? [...run.situations].map(([situation, lines]) => ({ situation, file: account.summary.file, lines }))
+      ? [...run.situations.values()].map(({ id: situationId, text, lines }) => ({
+          situation: text,
+          situationId,
+          file: account.summary.file,
+          lines,
+        }))
       : [];
   return {
     ...{ failures, exercised: Object.fromEntries(run.checks), steps, obstacle, evidence },
     isNotInjected: notInjected !== undefined,
     isImpossible: hasPassed && notInjected === undefined && impossible !== undefined,
     ...(notChecked && { notChecked }),
-    situations: evidence.map(({ situation }) => situation),
+    situations: evidence.map(({ situationId }) => situationId),
     summaries: account ? [...before, account.summary] : before,
   };
 }
@@ -206,9 +234,8 @@ export function beyond(
 }
 
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
-export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried, machineLimits }: Plan) {
-  const skipped = kind.skipped?.(offered) ?? [];
-  const ofKind = (kind.notTried?.(offered) ?? []).filter((line) => !skipped.includes(line));
+export function scopeOf(kind: AnyKind, plan: Plan) {
+  const { offered, omitted, notSelected, notTried, usualLimits, pairs, machineLimits } = plan;
   return {
     notChecked: omitted.map(
       ({ status, reason, ...property }): UncheckedProperty => ({
@@ -218,7 +245,8 @@ export function scopeOf(kind: AnyKind, { offered, omitted, notSelected, notTried
     ),
     notSelected,
     notTried,
-    usualLimits: [...ofKind, ...notTried.filter((line) => line.includes(ONLY_ONE_NODE))],
+    usualLimits,
+    pairs,
     machineLimits,
     systemName: offered.systemName,
     isLibrary: isLibrary(offered),
@@ -239,7 +267,8 @@ export function joinedScope(parts: readonly ReturnType<typeof scopeOf>[]): Retur
     notChecked: parts.flatMap(({ notChecked }) => notChecked),
     notSelected: parts.flatMap(({ notSelected }) => notSelected),
     notTried: parts.flatMap(({ notTried }) => notTried),
-    usualLimits: parts.flatMap(({ usualLimits = [] }) => usualLimits),
+    usualLimits: parts.flatMap(({ usualLimits }) => usualLimits),
+    pairs: parts.flatMap(({ pairs }) => pairs),
     machineLimits: parts.flatMap(({ machineLimits }) => machineLimits),
     systemName: parts.flatMap(({ systemName }) => systemName ?? []).join(' and ') || undefined,
     isLibrary: false,

@@ -16,6 +16,9 @@ import type { SystemDriver } from '../scenarios/driver.ts';
 import { namesIn, offeredBy, strayName, unusedFaults } from '../scenarios/faultSelection.ts';
 import { type FixedScenario, namedBy } from '../scenarios/fixedScenario.ts';
 import { type AnyGoal, type AnyKind, propertiesOf, type SystemScenario } from '../scenarios/kind.ts';
+import { possiblePairs } from '../scenarios/repertoire.ts';
+import { isLibrary } from '../stores/driver/library.ts';
+import { unmetGoals } from './unmetGoals.ts';
 
 /** What the user asks for. Without any of it, everything that the driver's methods allow. */
 export interface Selection {
@@ -29,6 +32,8 @@ export interface Selection {
   readonly foundElsewhere?: readonly string[] | undefined;
   /** Faults beside crashes and freezes, by name, or `all` or `none`. Without it, those that the driver offers. */
   readonly nemesis?: string | readonly string[] | undefined;
+  /** Whether a list or a baseline may excuse a loss. A scenario must then go on to find a graver one. */
+  readonly excusesLosses?: boolean | undefined;
 }
 
 /** A property that a run leaves out, and says so. */
@@ -44,9 +49,13 @@ export interface Plan {
   readonly omitted: readonly Omission[];
   /** The properties that the user has left out, wholly or with some of their scenarios. */
   readonly notSelected: readonly SystemProperty[];
-  /** What no scenario tries, each with its reason or remedy. */
+  /** What another run could try and this one does not, each with its reason or remedy. */
   readonly notTried: readonly string[];
-  /** What of that only this machine prevents. */
+  /** What no run on such a system tries. */
+  readonly usualLimits: readonly string[];
+  /** The ids of the pairs of an operation and a fault that its scenarios can bring about. */
+  readonly pairs: readonly string[];
+  /** What only this machine prevents. */
   readonly machineLimits: readonly MachineLimit[];
   /** What a stored scenario keeps of the selection. */
   readonly scope: Pick<SystemScenario, 'only'>;
@@ -102,6 +111,10 @@ function breadthFirst(kind: AnyKind, goals: readonly AnyGoal[]): readonly AnyGoa
   return Array.from({ length: rounds }, (_, round) => groups.flatMap((group) => group[round] ?? [])).flat();
 }
 
+function isDeclared({ declaredBy }: SystemProperty, driver: SystemDriver): boolean {
+  return declaredBy !== undefined && Reflect.get(driver, declaredBy) !== undefined;
+}
+
 /**
  * The properties of the checks whose fault or members the run lacks. The report lists those as not tried. If the fault
  * was planned and had to be given up, they are listed as not checked instead. Those that are only watched are never listed.
@@ -113,7 +126,7 @@ function unlistedProperties(kind: AnyKind, offered: SystemDriver): readonly Syst
   return kind.checks.flatMap(({ fault, needs = [], properties }) =>
     (fault === undefined || names.includes(fault)) && needs.every((name) => Reflect.get(offered, name) !== undefined)
       ? properties.filter(({ isOnlyWatched }) => isOnlyWatched)
-      : properties,
+      : properties.filter((each) => !isDeclared(each, offered)),
   );
 }
 
@@ -133,7 +146,7 @@ function faultsFor(
   kind: AnyKind,
   driver: SystemDriver,
   { nemesis }: Selection,
-): Pick<Plan, 'offered' | 'notTried' | 'machineLimits'> {
+): Pick<Plan, 'offered' | 'notTried' | 'usualLimits' | 'machineLimits'> {
   const names = namesIn(nemesis);
   const { faults = [] } = kind;
   const stray = strayName(names, faults);
@@ -147,6 +160,9 @@ function faultsFor(
   const prevented = unused.filter(
     ({ fault: { name }, reason }) => driver.machineLimits?.includes(name) && reason === driver.unavailable?.[name],
   );
+  const needsSecondNode = ({ fault }: (typeof unused)[number]): boolean =>
+    isLibrary(driver) && fault.needs.some((method) => method === 'partition' || method === 'replace');
+  const linesOf = (some: typeof unused) => some.map(({ fault, reason }) => `${fault.title} (${reason})`);
   return {
     machineLimits: [
       ...prevented.map(({ fault, reason }) => ({ fault: fault.name, what: fault.title ?? fault.name, remedy: reason })),
@@ -157,23 +173,25 @@ function faultsFor(
       ...(driver.untestedParts ?? []),
       ...failedMethods(kind, driver).map((reason) => `all that needs a method which does not work: ${reason}`),
       ...misspellings(kind, driver),
-      ...unused.map(({ fault, reason }) => `${fault.title} (${reason})`),
-      ...(kind.notTried?.(driver) ?? []),
+      ...linesOf(unused.filter((each) => !needsSecondNode(each))),
+      ...(kind.skipped?.(driver) ?? []),
     ],
+    usualLimits: [...linesOf(unused.filter(needsSecondNode)), ...(kind.notTried?.(driver) ?? [])],
   };
 }
 
 /**
- * A property for which the driver lacks a method is unknown if it was asked for, or belongs to the main subject of its
+ * A property for which the driver lacks a method is unknown if it was asked for or declared, or belongs to the main subject of its
  * kind. Otherwise it is shown as not checked. So is one that only lacks `readNode`, which many stores cannot have.
  */
 function exemptionOf(
-  { id, subjects }: SystemProperty,
+  property: SystemProperty,
   kind: AnyKind,
   driver: SystemDriver,
   goals: readonly AnyGoal[],
   isAskedFor: boolean,
 ): Exemption | undefined {
+  const { id, subjects } = property;
   const declared = driver.notPromised?.[id];
   if (declared !== undefined) return { status: 'not promised', reason: declared };
   const check = kind.checks.find(({ properties }) => properties.some((each) => each.id === id));
@@ -183,7 +201,10 @@ function exemptionOf(
     ({ properties, isOptional, isExtra }) => properties.includes(id) && !isOptional && !isExtra,
   );
   const lacking = lackingFor(required, driver);
-  const isRequired = isAskedFor || (subjects.includes(kind.mainSubject) && lacking.some((name) => name !== 'readNode'));
+  const isRequired =
+    isAskedFor ||
+    isDeclared(property, driver) ||
+    (subjects.includes(kind.mainSubject) && lacking.some((name) => name !== 'readNode'));
   return lacking.length === 0 || isRequired ? undefined : { status: 'not checked', reason: adviceFor(lacking, driver) };
 }
 
@@ -191,7 +212,7 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
   const lacking = lackingFor([goal], plan.offered);
   return {
     situation: goal.situation,
-    family: JSON.stringify([goal.situation, goal.scenarios.map(({ steps }) => steps.map((step) => step.do))]),
+    family: JSON.stringify([goal.situation.id, goal.scenarios.map(({ steps }) => steps.map((step) => step.do))]),
     ...(goal.proof && { proof: goal.proof }),
     ...((goal.isOptional || goal.isExtra) && { isOptional: true }),
     ...(goal.isExtra && { isExtra: true }),
@@ -207,22 +228,11 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
   };
 }
 
-/** A fault that is wanted could show a violation, so it must not turn into a pass that nobody has installed its program. */
-function goalsLackingPrograms(
-  limits: readonly MachineLimit[],
-  { missingPrograms = [] }: SystemDriver,
-  properties: readonly SystemProperty[],
-): readonly Goal<SystemScenario>[] {
-  const aboutLoss = properties.filter(({ isAboutLoss }) => isAboutLoss);
-  const decides = (aboutLoss.length > 0 ? aboutLoss : properties).map(({ id }) => id);
-  return limits
-    .filter(({ fault }) => missingPrograms.includes(fault))
-    .map(({ fault, what, remedy }) => ({
-      situation: `the promise holds under ${what}`,
-      decides,
-      cases: [],
-      obstacle: `${remedy}, or declare notPromised: { ${fault}: REASON }`,
-    }));
+/** A property that the user has named must not drop out because the scenarios that were named too do not show it. */
+function goalsLackingScenarios(ids: readonly string[]): readonly Goal<SystemScenario>[] {
+  const obstacle = 'none of the named scenarios is meant to show it';
+  const situation = { id: 'holds', text: 'the promise holds' };
+  return ids.length === 0 ? [] : [{ situation, decides: ids, cases: [], obstacle }];
 }
 
 /**
@@ -236,11 +246,11 @@ export function planFor(
   selection: Selection,
   wasPlanned?: (scenario: FixedScenario<Step>) => boolean,
 ): Plan {
-  const { offered, notTried, machineLimits } = faultsFor(kind, driver, selection);
+  const { offered, notTried, usualLimits, machineLimits } = faultsFor(kind, driver, selection);
   const ofChecks = kind.checks.flatMap((check) => check.goals?.(offered) ?? []);
-  const offeredGoals = kind.goals?.(offered, ofChecks) ?? ofChecks;
-  const isLeftOut = ({ isOnRequest, scenarios }: AnyGoal): boolean =>
-    isOnRequest === true && !selection.scenarios?.length && !scenarios.some((each) => wasPlanned?.(each));
+  const offeredGoals = kind.goals?.(offered, ofChecks, selection.excusesLosses) ?? ofChecks;
+  const isLeftOut = ({ isExtra, scenarios }: AnyGoal): boolean =>
+    isExtra === true && !selection.scenarios?.length && !scenarios.some((each) => wasPlanned?.(each));
   const allGoals = offeredGoals.filter((goal) => !isLeftOut(goal));
   const selected = selectedGoals(allGoals, selection, wasPlanned !== undefined);
   const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
@@ -248,7 +258,8 @@ export function planFor(
   const isDecidedBy = (some: readonly AnyGoal[], id: string) => some.some(({ properties }) => properties.includes(id));
   const unlisted = unlistedProperties(kind, offered).filter(({ id }) => !selection.properties?.includes(id));
   const listed = selectedProperties(kind, selection).filter((each) => !unlisted.includes(each));
-  const chosen = listed.filter(({ id }) => !selection.scenarios?.length || isDecidedBy(goals, id));
+  const isShown = (id: string): boolean => !selection.scenarios?.length || isDecidedBy(goals, id);
+  const chosen = listed.filter(({ id }) => isShown(id) || selection.properties?.includes(id));
   const isAskedFor = Boolean(selection.suites?.length || selection.properties?.length);
   const omitted = chosen.flatMap((property) => {
     const exemption = exemptionOf(property, kind, offered, goals, isAskedFor);
@@ -272,7 +283,8 @@ export function planFor(
       .map((goal) => searchGoal(goal, kind, { offered, properties, scope }))
       .filter(({ decides }) => decides.length > 0);
   const onRequest = searchGoals(offeredGoals.filter(isLeftOut));
-  const others = idsOf(skipped).size + onRequest.length;
+  const others = idsOf(skipped).size;
+  const extras = onRequest.length;
   return {
     offered,
     properties,
@@ -282,11 +294,17 @@ export function planFor(
       (each) => !unlisted.includes(each) && (!chosen.includes(each) || isDecidedBy(skipped, each.id)),
     ),
     notTried: [...(others > 0 ? [`${counted(others, 'other fixed scenario')} (see --scenario)`] : []), ...notTried],
+    usualLimits: [
+      ...(extras > 0 ? [`${counted(extras, 'fixed scenario')} whose place the random ones take (see --list)`] : []),
+      ...usualLimits,
+    ],
+    pairs: possiblePairs(kind.repertoires(offered)[0]),
     machineLimits,
     scope,
     goals: [
       ...searchGoals(goals),
-      ...(selection.scenarios?.length ? [] : goalsLackingPrograms(machineLimits, driver, properties)),
+      ...goalsLackingScenarios(properties.flatMap(({ id }) => (isShown(id) ? [] : id))),
+      ...unmetGoals({ kind, driver, selection, machineLimits }, properties),
     ],
     onRequest,
   };

@@ -35,7 +35,7 @@ export function expectPlayable({ system, steps, only = [], nodes }: SystemScenar
   if (nodes !== undefined && nodes !== length)
     throw new DriverError('open', `was asked for ${nodes} nodes, and gave ${length}`);
   const lacking = new Set([
-    ...steps.flatMap((step) => kind.lacking?.(step, driver) ?? []),
+    ...steps.flatMap((step) => (kind.lacking?.(step, driver) ?? []).map((name) => `${name} (for the step ${step.do})`)),
     ...only.filter((id) => !propertiesOf(kind).some((each) => each.id === id)),
   ]);
   if (lacking.size > 0) throw lack(lacking);

@@ -33,6 +33,7 @@ export interface HistoryEnd {
 
 /** Checks the order of events, and passes on the results of each scenario. */
 class Reader {
+  private readonly onRun: OnRun;
   last: HistoryEvent | undefined;
   readonly #checking: Checking;
   readonly #journal: Journal;
@@ -40,11 +41,8 @@ class Reader {
   readonly #played: SystemScenario[] = [];
   #isPlaying = false;
 
-  constructor(
-    header: Opened,
-    name: string,
-    private readonly onRun: OnRun,
-  ) {
+  constructor(header: Opened, name: string, onRun: OnRun) {
+    this.onRun = onRun;
     if (Number.isNaN(Date.parse(header.date))) throw new RangeError(`${header.date} is no date`);
     [this.#checking, this.#journal] = [checkingFor(header), new Journal(name)];
     this.#empty = { system: promisesIn(header).kind.name, ...(header.nodes && { nodes: header.nodes }), steps: [] };

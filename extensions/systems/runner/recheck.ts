@@ -53,6 +53,7 @@ function hasUnacceptedLoss(row: Incident): boolean {
 
 /** Adds up the histories of one run. */
 class Recheck {
+  readonly header: Opened;
   readonly plan;
   readonly target;
   readonly #kind;
@@ -64,10 +65,8 @@ class Recheck {
   readonly #confirmations: Confirmation[] = [];
 
   /** @param played the names of the fixed scenarios in all histories. */
-  constructor(
-    readonly header: Opened,
-    played: ReadonlySet<string>,
-  ) {
+  constructor(header: Opened, played: ReadonlySet<string>) {
+    this.header = header;
     const { kind, driver } = promisesIn(header);
     this.#kind = kind;
     const stored = new StoredPlan(header, played);

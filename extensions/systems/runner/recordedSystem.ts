@@ -15,12 +15,15 @@ import type { SystemRun } from './outcome.ts';
 /** A system with more gets no further scenario, so that its history can be checked and its scenarios replayed. */
 const MOST = { scenarios: 100, lines: 500_000 };
 
+/** Where histories go. */
+export type Histories = Pick<HistoryFiles, 'place' | 'begin' | 'append' | 'flush' | 'keepFirst'>;
+
 /** What all systems of a run share. */
-export interface Recording {
-  readonly files: HistoryFiles;
+export interface Recording<Files extends Histories = Histories> {
+  readonly files: Files;
   readonly checked: readonly string[];
   /** What only the search knows of each header. */
-  readonly origin: Pick<Opened, 'selection' | 'planned' | 'plannedIds' | 'isJoint'>;
+  readonly origin: Pick<Opened, 'selection' | 'planned' | 'plannedIds' | 'isJoint'> & { readonly date?: string };
   /** Gets the methods that have answered on any system since its first scenario began. */
   readonly working: Set<string>;
   readonly onStep?: ((text: string) => void) | undefined;
@@ -52,6 +55,9 @@ export function recordProblem({ files, origin }: Recording, header: Opened, prob
 
 /** Plays scenarios, and tells from its history what each has shown. */
 export class RecordedSystem {
+  readonly instance: Instance;
+  readonly nodes: number | undefined;
+  private readonly recording: Recording;
   readonly #played: SystemScenario[] = [];
   #journal: Journal | undefined;
   #playing: Playing | undefined;
@@ -60,11 +66,11 @@ export class RecordedSystem {
   #closing: Promise<string | undefined> | undefined;
 
   /** @param nodes the argument with which it was opened. */
-  constructor(
-    readonly instance: Instance,
-    readonly nodes: number | undefined,
-    private readonly recording: Recording,
-  ) {}
+  constructor(instance: Instance, nodes: number | undefined, recording: Recording) {
+    this.instance = instance;
+    this.nodes = nodes;
+    this.recording = recording;
+  }
 
   /** Whether it can play a further scenario, with the deadlines that this purpose has. */
   serves(purpose: Playing['purpose']): boolean {
@@ -99,7 +105,8 @@ export class RecordedSystem {
       onEvent,
       out: files.place.out,
       isOver: playing.isOver,
-      slack: slackFor(playing.purpose),
+      // A simulated run must be the same whatever its purpose.
+      slack: this.instance.driver.isSimulated ? 1 : slackFor(playing.purpose),
       isMeasurement: playing.isMeasurement,
       isHurried: playing.isHurried,
       outlastsLoss: playing.purpose === 'search',
@@ -126,6 +133,14 @@ export class RecordedSystem {
   close(problemOf?: (closing: string | undefined) => string | undefined): Promise<string | undefined> {
     this.#closing ??= this.#close(problemOf);
     return this.#closing;
+  }
+
+  /** Ends the history of a system that needs no closing, since its world ends. */
+  end(): void {
+    const journal = this.#journal;
+    this.instance.endHistory();
+    if (journal && this.#last?.type === 'closed')
+      this.recording.files.append(journal.file, { ...this.#last, lines: journal.line });
   }
 
   async #close(problemOf: Parameters<RecordedSystem['close']>[0]): Promise<string | undefined> {

@@ -24,7 +24,7 @@ function isFaultless({ harshness, proof }: SystemFailure): boolean {
 }
 
 function harmIn(failure: SystemFailure): string | undefined {
-  const harm = failure.isDeletionOfAll ? 'all data is deleted' : harmOf(failure.kind);
+  const harm = failure.extent === 'all saved' ? 'all data is deleted' : harmOf(failure.kind);
   return isFaultless(failure) ? `${harm ?? failure.kind}, without any fault` : harm;
 }
 
@@ -57,6 +57,7 @@ function describe(
     advice: failure?.advice,
     proofCommand: failure?.proofCommand,
     proof: failure?.proof,
+    diagram: failure?.diagram,
     setup: setup.filter(Boolean).join(' '),
     timeline: events
       .slice(failure?.steps ? -SWEEP_EVENTS : 0)

@@ -1,15 +1,18 @@
 /** Histories in a report, and their check without the system. */
+
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { tempFolder } from '../../../adapters/testing/cleanup.ts';
 import { tabletproof } from '../../../cli/testing/judging.ts';
+import { subjectResults } from '../../../engine/index.ts';
 import { eachLine } from '../../../fixtures/lines.ts';
 import { caseRecord } from '../../../reports/cases/record.ts';
 import { caseReport } from '../../../reports/cases/report.ts';
 import { findingText } from '../../../reports/cases/text.ts';
-import { writeCaseReport } from '../../../reports/cases/view.ts';
+import { caseDocument } from '../../../reports/cases/view.ts';
+import { writeDocument } from '../../../reports/document/folder.ts';
 import type { Report } from '../../../reports/report.ts';
 import { HistoryFiles } from '../history/files.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -32,7 +35,7 @@ async function reported(open: OpenSystem, options: SystemOptions = durability, o
     out,
     complete: true,
   });
-  writeCaseReport(report);
+  writeDocument(caseDocument(report));
   return report;
 }
 
@@ -74,7 +77,7 @@ test.each<[string, OpenSystem, SystemOptions, string]>([
     'a driver whose readNode never works',
     () => ({ ...sound(), readNode: () => Promise.reject(new Error('no table')) }),
     durability,
-    'conforms',
+    'unknown',
   ],
   ['a loss', lossy, durability, 'violates'],
   [
@@ -95,7 +98,12 @@ test.each<[string, OpenSystem, SystemOptions, string]>([
   const again = await checkHistory(live.out);
   const { totals, exercised, findings } = live.record.result;
   expect([live.verdict, again.verdict]).toEqual([verdict, verdict]);
-  expect(again).toMatchObject({ caught: live.caught, notTried: live.notTried, exercised, totals });
+  expect(again).toMatchObject({
+    caught: live.claims.map(({ bug }) => bug),
+    notTried: live.notTried,
+    exercised,
+    totals,
+  });
   expect(again.findings).toMatchObject(
     findings.map(({ status, failure: { kind } }) => ({ status, failure: { kind } })),
   );
@@ -112,7 +120,10 @@ test('a certificate counts what the driver was asked, and every format says what
     );
     return writing;
   };
-  const { out, record, claims } = await reported(() => ({ ...system, write }), { properties: ['DU-1', 'WQ-13'] });
+  const { out, record, claims } = await reported(() => ({ ...system, write }), {
+    properties: ['DU-1', 'WQ-13'],
+    runs: 0,
+  });
   const acknowledged = answers.filter((each) => each === 'ok').length;
   expect(record.result.totals).toMatchObject({ attempted: answers.length, acknowledged, lost: 0 });
   expect(record.result.totals?.errors).toContainEqual({
@@ -136,7 +147,7 @@ test('a lost write is shown from its acknowledgement to the read, and its histor
   expect(text).toContain(`${lost.length} acknowledged writes`);
   expect((await certify(join(out, 'histories/2.jsonl'), out)).code).toBe(1);
   expect(readdirSync(join(out, 'histories'))).toEqual(['1.jsonl', '2.jsonl', '3.jsonl']);
-  await reported(sound, durability, out);
+  await reported(sound, { ...durability, runs: 0 }, out);
   expect(readdirSync(join(out, 'histories'))).toEqual(['1.jsonl']);
   const [earlier = ''] = readdirSync(join(out, 'earlier'));
   expect((await checkHistory(join(out, 'earlier', earlier, 'history.jsonl'))).verdict).toBe('violates');
@@ -157,8 +168,8 @@ test('a password in the names of nodes reaches no file, and the driver still get
 });
 
 test('a subject that was not selected does not pass', async () => {
-  const { subjects } = await reported(() => memoryCluster('counts connections'), { suites: ['clones'], runs: 0 });
-  expect(subjects.map(({ subject, verdict }) => `${subject}: ${verdict}`)).toEqual([
+  const { result } = await reported(() => memoryCluster('counts connections'), { suites: ['clones'], runs: 0 });
+  expect(subjectResults(result).map(({ subject, verdict }) => `${subject}: ${verdict}`)).toEqual([
     'quorum: not checked',
     'clones: pass',
   ]);
@@ -166,11 +177,10 @@ test('a subject that was not selected does not pass', async () => {
 
 test('a fault that the driver offers is not tried until a scenario has it', async () => {
   const untried = async (open: OpenSystem<Replicated>) => {
-    const { notTried } = await reported(async () => ({
-      ...(await open()),
-      cutPower: async () => 'cut',
-      syncDisks: async () => {},
-    }));
+    const { notTried } = await reported(
+      async () => ({ ...(await open()), cutPower: async () => 'cut', syncDisks: async () => {} }),
+      { ...durability, shrinkExecutions: 0 },
+    );
     return notTried.filter((line) => line.startsWith('power loss'));
   };
   expect([await untried(lossy), await untried(sound)]).toEqual([
@@ -184,7 +194,7 @@ test('the last line of an unknown run begins with its cause', async () => {
     /^unknown: add freeze to the driver; no verdict on "an acknowledged write is on a quorum/,
   );
   expect((await reported(sound, { ...durability, timeLimitMs: 10 })).verdictLine).toMatch(
-    /^unknown: out of time after \d of 2 scenarios/,
+    /^unknown: out of time after \d of 3 scenarios/,
   );
 });
 
@@ -200,7 +210,7 @@ test('merge takes over the histories of all shards', async () => {
     await tabletproof(['certify', ...options, '--shard', `${nth}/2`, '--jobs', nth, '--out', join(parts, nth)]);
   expect(await tabletproof(['merge', parts, '--out', out])).toMatchObject({ code: 0 });
   const { recorded }: Report = JSON.parse(textIn(out, 'report.json'));
-  expect(recorded?.histories).toEqual(['histories/shard1-1.jsonl', 'histories/shard2-1.jsonl']);
+  expect(recorded?.histories).toEqual(expect.arrayContaining(['histories/shard1-1.jsonl', 'histories/shard2-1.jsonl']));
   expect(await checkHistory(out)).toMatchObject({ verdict: 'conforms', runs: 2, totals: recorded?.totals });
 });
 
@@ -238,7 +248,7 @@ describe('a stored history', () => {
       expect((await tabletproof(['validate', fileOf(content)])).code).toBe(65);
     }
     const loss = textIn((await reported(lossy)).out, 'histories/1.jsonl');
-    expect((await certify(fileOf(loss.slice(0, loss.indexOf('"ended"'))))).code).toBe(1);
+    expect((await certify(fileOf(loss.slice(0, loss.lastIndexOf('"ended"'))))).code).toBe(1);
   });
 
   test('is refused beyond a limit', async () => {

@@ -47,11 +47,14 @@ export function withId({ goals }: Pick<Plan, 'goals'>, stored: SystemScenario): 
 
 /** The fixed scenarios of one stored run. */
 export class StoredPlan {
+  private readonly header: Opened;
+  private readonly played: ReadonlySet<string>;
+
   /** @param played the titles in all of its histories. The first release named its sweeps of a backup job in many ways. */
-  constructor(
-    private readonly header: Opened,
-    private readonly played: ReadonlySet<string>,
-  ) {}
+  constructor(header: Opened, played: ReadonlySet<string>) {
+    this.header = header;
+    this.played = played;
+  }
 
   /** What the user has selected. The ids of the plan stand in for parts of titles that have been reworded since. */
   get selection(): NonNullable<Opened['selection']> {

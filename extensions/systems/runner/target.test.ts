@@ -1,6 +1,8 @@
 /** How scenarios share systems, and that no failure gets lost between them. */
+
 import { expect, test } from 'vitest';
-import { caseVerdict, searchCases } from '../../../engine/search/index.ts';
+import { searchCases } from '../../../engine/search/index.ts';
+import { caseVerdict } from '../../../engine/verdict/cases.ts';
 import { replayCase } from '../../../reports/cases/replay.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
@@ -10,8 +12,9 @@ import { memoryCluster, pause } from '../testing/memoryCluster.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { check } from '../testing/verdicts.ts';
 import { systemFixture } from './fixture.ts';
+import type { TargetOptions } from './plannedTarget.ts';
 import { reporting } from './reporting.ts';
-import { SystemTarget, type TargetOptions } from './target.ts';
+import { SystemTarget } from './target.ts';
 
 const scenario = (...steps: readonly { do: string; nodes?: string[] }[]): SystemScenario => ({
   system: 'replicated',

@@ -5,35 +5,21 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
-import type { Check } from '../../../adapters/check.ts';
-import type { CaseFailure, CaseLimits, Checked, RunSummary } from '../../../engine/search/index.ts';
+import type { CaseLimits, RunSummary } from '../../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
 import { InvalidDriver } from '../drivers/validate.ts';
-import { withoutMethods } from '../drivers/wrappers.ts';
-import { HistoryFiles, type HistoryPlace } from '../history/files.ts';
-import { DriverError, MethodFailure } from '../history/run.ts';
+import { DriverError } from '../history/run.ts';
 import { inOwnersWords } from '../scenarios/advice.ts';
-import type { SystemDriver } from '../scenarios/driver.ts';
-import { type AnyKind, plays, type SystemScenario, unnamed } from '../scenarios/kind.ts';
-import { doctorChecks } from './doctor.ts';
-import { ScenariosWithEarlier, sizeOf, withEarlier } from './earlierScenarios.ts';
+import { type SystemScenario, unnamed } from '../scenarios/kind.ts';
+import { withEarlier } from './earlierScenarios.ts';
 import { headerOf } from './header.ts';
 import { Instance } from './instance.ts';
 import { type Lane as LaneOf, Lanes, type Need } from './lanes.ts';
-import {
-  ATTEMPTS,
-  beyond,
-  checkedRun,
-  cutAt,
-  milderThan,
-  type SystemFailure,
-  type SystemRun,
-  scopeOf,
-} from './outcome.ts';
-import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
+import { ATTEMPTS, type SystemFailure, type SystemRun } from './outcome.ts';
+import { checkedJobs, PlannedTarget, type TargetOptions } from './plannedTarget.ts';
 import { expectPlayable, sizeToOpen } from './playable.ts';
-import { type Playing, RecordedSystem, type Recording, recordProblem, unplayed } from './recordedSystem.ts';
+import { type Playing, RecordedSystem, recordProblem, unplayed } from './recordedSystem.ts';
 import { withId } from './storedPlan.ts';
 import { UncaughtErrors } from './uncaught.ts';
 
@@ -42,26 +28,6 @@ export const USUAL_TIME_MS = durations.runner.usualTimeMs;
 
 /** The first `open` of a driver has thrown or hung. */
 export class OpenFailure extends TargetError {}
-
-/** How a target is opened. */
-export interface TargetOptions extends Selection, HistoryPlace {
-  /** How many systems may be open at once; the driver's `jobs` when absent, or else 1. */
-  readonly jobs?: number | undefined;
-  /** How many systems are opened at the very beginning; 1 when absent. It must not exceed the number of jobs. */
-  readonly firstSystems?: number | undefined;
-  /** Only for the histories to name it. */
-  readonly seed?: number | undefined;
-  /** The most steps of a random scenario. */
-  readonly length?: number | undefined;
-  /** The driver's file. */
-  readonly source?: string | undefined;
-  /** Gets each step in words, as it begins. */
-  readonly onStep?: (text: string) => void;
-  /** Whether to give up opening the first system. */
-  readonly isOver?: () => boolean;
-  /** The histories of the run, if another target shares them. */
-  readonly files?: HistoryFiles;
-}
 
 const asTargetError = (error: unknown): unknown =>
   error instanceof DriverError ? new TargetError('unable', error.message) : error;
@@ -89,46 +55,18 @@ function fits(system: RecordedSystem | undefined, { purpose, nodes, only, needsF
   return system.nodes === nodes && system.hasChecked(only) && (!needsFresh || system.instance.isFresh);
 }
 
-/** All that follows from the methods of the driver. It is made anew if one of them turns out never to work. */
-function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
-  const plan = planFor(kind, driver, options);
-  const { seed, suites, properties, scenarios, nemesis } = options;
-  const selection = { seed, suites, properties, scenarios, nemesis: typeof nemesis === 'string' ? [nemesis] : nemesis };
-  const titles = new Map(plan.goals.flatMap(({ cases }) => cases.map(({ id, name }) => [id, name] as const)));
-  const recording: Recording = {
-    files: options.files ?? new HistoryFiles(options),
-    checked: plan.watched,
-    origin: {
-      selection,
-      planned: [...titles.values()],
-      plannedIds: [...titles.keys()],
-      ...(options.files && { isJoint: true }),
-    },
-    working: new Set(),
-    onStep: options.onStep,
-    strays: [],
-  };
-  const arbitrary = new ScenariosWithEarlier(kind, plan.offered, options.length);
-  return { driver, plan, scope: scopeOf(kind, plan), arbitrary, recording };
-}
-
 /** Keeps a system open in each lane while its scenarios pass, and opens another after a failure or to confirm one. */
-export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, SystemFailure> {
+export class SystemTarget extends PlannedTarget implements OpenCaseTarget<SystemScenario, SystemRun, SystemFailure> {
+  private readonly openSystem: (nodes?: number) => unknown;
+  private readonly uncaught: UncaughtErrors;
   readonly attempts = ATTEMPTS;
   readonly defaults: CaseLimits;
-  readonly source?: string;
   readonly lanes: number;
-  readonly version: string | undefined;
-  readonly sizeOf = sizeOf;
   readonly withEarlier = withEarlier;
-  readonly #kind: AnyKind;
   readonly #lanes: Lanes<RecordedSystem>;
   readonly #running = new Set<Promise<SystemRun>>();
-  /** The optional methods that the run goes on without, each with its problem. */
-  readonly #failedMethods = new Map<string, string>();
   /** The longest that a system has taken to start, and that a scenario with a violation has taken. */
   readonly #longestMs = { start: 0, failure: 0 };
-  #prepared: ReturnType<typeof prepared>;
   /** The first error that has ended a run. */
   #problem: DriverError | undefined;
   /** The same, once `finish` has ended the systems. */
@@ -136,29 +74,26 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
   #isClosed = false;
 
   private constructor(
-    private readonly openSystem: (nodes?: number) => unknown,
-    private readonly uncaught: UncaughtErrors,
+    openSystem: (nodes?: number) => unknown,
+    uncaught: UncaughtErrors,
     first: Instance,
-    private readonly options: TargetOptions,
+    options: TargetOptions,
   ) {
-    this.#kind = first.kind;
-    this.#prepared = prepared(first.kind, first.driver, options);
+    super(first.kind, first.driver, options);
+    this.openSystem = openSystem;
+    this.uncaught = uncaught;
     this.defaults = {
-      runs: options.scenarios?.length ? 0 : (first.kind.runs ?? 5),
+      runs: options.scenarios?.length ? 0 : this.arbitrary.usualRuns(options.seed),
       generatedShare: first.kind.generatedShare,
       // Few, since each run that fails costs a new system.
-      shrinkExecutions: 30,
+      shrinkExecutions: 50,
       timeLimitMs: USUAL_TIME_MS,
       isTimeUsual: true,
       afterViolationMs: first.kind.afterViolationMs,
       isBrief: true,
     };
-    if (options.source !== undefined) this.source = options.source;
-    this.lanes = options.jobs ?? first.driver.jobs ?? 1;
-    if (!Number.isInteger(this.lanes) || this.lanes < 1)
-      throw new RangeError(`jobs is ${this.lanes}, but must be a whole number from 1`);
-    this.version = first.driver.serverVersion;
-    this.#lanes = new Lanes(new RecordedSystem(first, undefined, this.#recording));
+    this.lanes = checkedJobs(options.jobs ?? first.driver.jobs ?? 1);
+    this.#lanes = new Lanes(new RecordedSystem(first, undefined, this.recording));
   }
 
   /**
@@ -195,88 +130,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     }
   }
 
-  get plan(): Plan {
-    return this.#prepared.plan;
-  }
-
-  get arbitrary(): ScenariosWithEarlier {
-    return this.#prepared.arbitrary;
-  }
-
-  get omitted(): Plan['omitted'] {
-    return this.plan.omitted;
-  }
-
-  get notChecked() {
-    return this.#prepared.scope.notChecked;
-  }
-
-  get notSelected() {
-    return this.#prepared.scope.notSelected;
-  }
-
-  get notTried() {
-    return this.#prepared.scope.notTried;
-  }
-
-  get usualLimits() {
-    return this.#prepared.scope.usualLimits;
-  }
-
-  get machineLimits() {
-    return this.#prepared.scope.machineLimits;
-  }
-
-  get systemName() {
-    return this.#prepared.scope.systemName;
-  }
-
-  get isLibrary() {
-    return this.#prepared.scope.isLibrary;
-  }
-
-  get notes() {
-    return this.#prepared.scope.notes;
-  }
-
-  get faults() {
-    return this.#prepared.scope.faults;
-  }
-
-  get properties(): Plan['properties'] {
-    return this.plan.properties;
-  }
-
-  get goals(): Plan['goals'] {
-    return this.plan.goals;
-  }
-
-  get onRequest(): Plan['onRequest'] {
-    return this.plan.onRequest;
-  }
-
-  get histories(): readonly string[] {
-    return this.#recording.files.names;
-  }
-
-  get checks(): readonly Check[] {
-    const play = (scenario: SystemScenario) => this.run(scenario, { purpose: 'search', isOver: () => false });
-    return doctorChecks({ kind: this.#kind, driver: this.#prepared.driver }, this.plan, play);
-  }
-
-  /** Whether a scenario is of this target's kind. */
-  plays({ system }: SystemScenario): boolean {
-    return plays(this.#kind, system);
-  }
-
-  canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
-    const kind = this.#kind;
-    const all = [...steps, ...earlier.flatMap((each) => each.steps)];
-    return plays(kind, system) && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
-  }
-
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
-    const nodes = sizeToOpen(scenario, this.#prepared.driver);
+    const nodes = sizeToOpen(scenario, this.driver);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
     const needsFresh = isRerun || this.#alwaysNeedsFresh(scenario);
@@ -290,7 +145,7 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     this.#running.add(running);
     const run = await running.finally(() => this.#running.delete(running));
     if (this.#brokenOff === undefined) return run;
-    this.#recording.strays.push({ scenario, run });
+    this.recording.strays.push({ scenario, run });
     throw this.#brokenOff;
   }
 
@@ -298,42 +153,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     return this.#longestMs.start + this.#longestMs.failure;
   }
 
-  /** Gives up the optional method that has ended the search, if it has never worked. The histories so far are removed. */
   async planAgain(): Promise<boolean> {
-    const failure = this.#lastProblem;
-    if (!(failure instanceof MethodFailure) || this.#brokenOff !== undefined || this.#isClosed) return false;
-    const { method, message } = failure;
-    if (!this.#kind.dispensable?.includes(method) || this.#recording.working.has(method)) return false;
-    try {
-      const driver = withoutMethods(this.#kind, this.#prepared.driver, new Map([[method, message]]));
-      this.#prepared = prepared(this.#kind, driver, this.options);
-    } catch (error) {
-      // The user has asked by name for a fault or a scenario that needs the method.
-      if (error instanceof TargetError || error instanceof SelectionError) return false;
-      throw error;
-    }
-    this.#failedMethods.set(method, message);
-    return true;
-  }
-
-  takeStrayRuns(): Recording['strays'] {
-    return this.#recording.strays.splice(0);
-  }
-
-  check(scenario: SystemScenario, run: SystemRun): Checked<SystemFailure> {
-    return checkedRun(this.#kind, this.plan, withId(this.plan, scenario), run);
-  }
-
-  cut(scenario: SystemScenario, failure: SystemFailure): SystemScenario {
-    return cutAt(this.plan, scenario, failure);
-  }
-
-  milder(scenario: SystemScenario, failure: SystemFailure): SystemScenario | undefined {
-    return milderThan(this.#kind, scenario, failure);
-  }
-
-  beyond(scenario: SystemScenario, failures: readonly CaseFailure[]): SystemScenario | undefined {
-    return beyond(this.#kind, this.plan, scenario, failures);
+    return this.#brokenOff === undefined && !this.#isClosed && this.giveUpMethod(this.#lastProblem);
   }
 
   /** A `close` that fails amid faults is excused, and must not keep a finding from being confirmed. */
@@ -342,16 +163,16 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     await this.#lanes.endStarts();
     const closing = this.#lanes.all.map(({ system }) => {
       const isHealthy = system?.instance.isReusable;
-      const told = (problem: string) => inOwnersWords(new DriverError('close', problem), this.#prepared.driver);
+      const told = (problem: string) => inOwnersWords(new DriverError('close', problem), this.driver);
       return system?.close((problem) => known ?? (isHealthy && problem ? told(problem) : undefined));
     });
     const stored = (await Promise.all(closing)).find((each) => each !== undefined);
     if (known !== undefined && stored === undefined) {
-      const { driver, recording } = this.#prepared;
-      const header = headerOf(this.#kind, driver, { checked: recording.checked, settleMs: driver.settleMs });
+      const { driver, recording } = this;
+      const header = headerOf(this.kind, driver, { checked: recording.checked, settleMs: driver.settleMs });
       recordProblem(recording, header, known);
     }
-    const problem = stored ?? this.#recording.files.problem;
+    const problem = stored ?? this.recording.files.problem;
     this.#lastProblem = this.#problem;
     this.#problem = undefined;
     for (const lane of this.#lanes.all) delete lane.system;
@@ -366,24 +187,20 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     this.uncaught.release();
   }
 
-  get #recording(): Recording {
-    return this.#prepared.recording;
-  }
-
   get #brokenOff(): TargetError | undefined {
-    const { problem } = this.#recording.files;
+    const { problem } = this.recording.files;
     return this.uncaught.first ?? (problem === undefined ? undefined : new TargetError('unable', problem));
   }
 
   #adopt(spare: Spare): void {
     this.#lanes.startAhead(async (lane, isOver) => {
       spare.isOver = isOver;
-      lane.system = new RecordedSystem(await spare.opening, undefined, this.#recording);
+      lane.system = new RecordedSystem(await spare.opening, undefined, this.recording);
     });
   }
 
   #alwaysNeedsFresh({ earlier, steps }: SystemScenario): boolean {
-    return earlier !== undefined || this.#kind.needsFresh?.(steps) === true;
+    return earlier !== undefined || this.kind.needsFresh?.(steps) === true;
   }
 
   async #playInLane(scenario: SystemScenario, wish: Wish): Promise<SystemRun> {
@@ -411,8 +228,8 @@ export class SystemTarget implements OpenCaseTarget<SystemScenario, SystemRun, S
     await lane.system?.close();
     if (isOver()) return;
     const open = () => (nodes === undefined ? this.openSystem() : this.openSystem(nodes));
-    const instance = await Instance.open(open, isOver, { failedMethods: this.#failedMethods, out: this.options.out });
-    lane.system = new RecordedSystem(instance, nodes, this.#recording);
+    const instance = await Instance.open(open, isOver, { failedMethods: this.failedMethods, out: this.options.out });
+    lane.system = new RecordedSystem(instance, nodes, this.recording);
   }
 
   /** Plays the earlier scenarios and then the scenario itself, until one does not pass. */

@@ -12,9 +12,7 @@ import type { Opened } from '../history/events.ts';
 import { givenUpByWording } from '../scenarios/advice.ts';
 import type { SystemDriver } from '../scenarios/driver.ts';
 import type { AnyGoal } from '../scenarios/kind.ts';
-import { faults } from '../stores/faults/index.ts';
 import { fixedScenarios } from '../stores/fixedScenarios.ts';
-import { withOnRequest } from '../stores/onRequest.ts';
 import { withTableRows } from '../stores/tableRows.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import type { Design } from '../testing/generated/design.ts';
@@ -84,15 +82,11 @@ test('a reason of the user is not taken for the error of a method, however it be
   expect(givenUpByWording({ repair: 'the repair failed: no such table', power: 'it needs root' })).toEqual(['repair']);
 });
 
-test.for(layouts)('other titles change neither the order nor the choice of scenarios for a %s store', (layout) => {
+test.for(layouts)('other titles do not change the order of scenarios for a %s store', (layout) => {
   const store = storeOf(layout);
-  const plain = fixedScenarios(store, []).map(({ tableRow: _, isOnRequest: _asked, ...goal }) => goal);
-  const marks = (goals: typeof plain) =>
-    withTableRows(withOnRequest(goals, faults, store), [], store).map(({ tableRow, isOnRequest }) => [
-      tableRow,
-      isOnRequest,
-    ]);
-  expect(marks(plain).flat()).toEqual(expect.arrayContaining([true, expect.any(Number)]));
+  const plain = fixedScenarios(store, []).map(({ tableRow: _, ...goal }) => goal);
+  const marks = (goals: typeof plain) => withTableRows(goals, [], store).map(({ tableRow }) => tableRow);
+  expect(marks(plain)).toContainEqual(expect.any(Number));
   expect(marks(plain.map(reworded))).toEqual(marks(plain));
 });
 

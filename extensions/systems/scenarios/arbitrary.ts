@@ -1,30 +1,76 @@
 import * as fc from 'fast-check';
-import { withoutContext } from '../../../engine/search/index.ts';
+import { chanceFor, withoutContext } from '../../../engine/search/index.ts';
+import type { Step } from './check.ts';
 import type { SystemDriver } from './driver.ts';
-import type { AnyKind, DrawnScenario, SystemScenario } from './kind.ts';
+import type { AnyKind, SystemScenario } from './kind.ts';
+import type { Repertoire } from './repertoire.ts';
+import { drawSchedule, Steering } from './schedule.ts';
+
+/** Of the seed of a scenario. */
+export const LARGEST_SEED = 2 ** 31 - 1;
+
+/** A simulated scenario with more steps than this is worth further seeds while it is shrunk. */
+const FEW_STEPS = 6;
+const FURTHER_SEEDS = 8;
+
+/** A long scenario is first shrunk to so many of its last steps. */
+const LAST_STEPS = 5;
+
+/** So many scenarios of a run are steered. They hold nearly all pairs, and a shard draws those of the others too. */
+const STEERED_SCENARIOS = 12;
 
 /**
  * Random scenarios for one driver. A run takes seconds, so they are long from the first on, and shrinking drops steps
  * before it simplifies any. Fixed scenarios are short already, and fail more reliably than their parts.
  */
 export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
-  readonly #drawn: fc.Arbitrary<DrawnScenario>;
+  private readonly kind: AnyKind;
+  readonly #isSimulated: boolean;
+  readonly #repertoires: readonly [Repertoire<Step>, ...Repertoire<Step>[]];
+  readonly #length: number;
 
-  constructor(
-    private readonly kind: AnyKind,
-    driver: SystemDriver,
-    maxSteps = kind.maxSteps ?? 10,
-  ) {
+  constructor(kind: AnyKind, driver: SystemDriver, length?: number) {
     super();
-    const [step, lengths] = [kind.steps?.(driver), { minLength: Math.ceil(maxSteps / 2), maxLength: maxSteps }];
-    const drawn =
-      kind.swarm?.(driver, maxSteps) ?? (step && fc.record({ steps: fc.array(step, { ...lengths, size: 'max' }) }));
-    if (drawn === undefined) throw new TypeError(`the kind ${kind.name} has neither steps nor swarm`);
-    this.#drawn = drawn;
+    this.kind = kind;
+    this.#isSimulated = driver.isSimulated === true;
+    this.#repertoires = kind.repertoires(driver);
+    this.#length = length ?? this.#repertoires[0].length;
+  }
+
+  /** How many of them a run plays unless the user says so: up to the last that steering gives a new pair. */
+  usualRuns(seed = 1): number {
+    const steering = new Steering();
+    let { runs } = this.#repertoires[0];
+    for (let nth = 0; nth < STEERED_SCENARIOS; nth += 1) {
+      const { size } = steering;
+      this.#draw(chanceFor(seed, 'cases', nth), steering);
+      if (steering.size > size) runs = Math.max(runs, nth + 1);
+    }
+    return runs;
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {
-    return withoutContext({ system: this.kind.name, ...this.#drawn.generate(random, undefined).value });
+    return withoutContext(this.#draw(random));
+  }
+
+  /** The scenario with this place in a run, from 0. It depends on nothing else, so that each shard can draw its own. */
+  nthOfRun(seed: number, nth: number): SystemScenario {
+    if (nth >= STEERED_SCENARIOS) return this.#draw(chanceFor(seed, 'cases', nth));
+    const steering = new Steering();
+    for (let earlier = 0; earlier < nth; earlier += 1) this.#draw(chanceFor(seed, 'cases', earlier), steering);
+    return this.#draw(chanceFor(seed, 'cases', nth), steering);
+  }
+
+  #draw(random: fc.Random, steering?: Steering): SystemScenario {
+    const all = this.#repertoires;
+    const repertoire = all[random.nextInt(0, all.length - 1)] ?? all[0];
+    const { nodes } = repertoire;
+    return {
+      system: this.kind.name,
+      ...(nodes !== undefined && { nodes }),
+      steps: drawSchedule(repertoire, this.#length, random, steering),
+      ...(this.#isSimulated && { seed: random.nextInt(0, LARGEST_SEED) }),
+    };
   }
 
   override canShrinkWithoutContext(value: unknown): value is SystemScenario {
@@ -32,11 +78,24 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
   }
 
   override shrink(scenario: SystemScenario): IteratorObject<fc.Value<SystemScenario>> {
-    return this.#smaller(scenario);
+    return this.#withSeeds(scenario);
+  }
+
+  /** A step less changes the timing of all that follows it, so a flaw that needs no such step may now need another seed. */
+  *#withSeeds(scenario: SystemScenario): Generator<fc.Value<SystemScenario>> {
+    const { seed, steps } = scenario;
+    yield* this.#smaller(scenario);
+    if (seed === undefined || steps.length <= FEW_STEPS) return;
+    for (let further = 1; further <= FURTHER_SEEDS; further += 1)
+      yield* this.#smaller({ ...scenario, seed: (seed + further) % LARGEST_SEED });
   }
 
   *#smaller(scenario: SystemScenario): Generator<fc.Value<SystemScenario>> {
     const { steps } = scenario;
+    // A scenario is cut at its failure, so the cause mostly lies in its last steps. Those may need the load.
+    const load = (before: readonly Step[]) => before.filter((step) => step.do === 'startWriters');
+    for (let kept = LAST_STEPS; 2 * kept < steps.length; kept *= 2)
+      yield withoutContext({ ...scenario, steps: [...load(steps.slice(0, -kept)), ...steps.slice(-kept)] });
     for (let size = Math.ceil(steps.length / 2); size >= 1; size = Math.floor(size / 2))
       for (let from = steps.length - size; from >= 0; from -= size)
         yield withoutContext({ ...scenario, steps: steps.toSpliced(from, size) });

@@ -3,6 +3,7 @@
  * checker that judges them from a history, and the fixed scenarios that must have run before they may pass.
  */
 
+import type { Situation } from '../../../engine/search/index.ts';
 import type { SubjectName } from '../../../model/subjects.ts';
 import type { Checker } from '../history/checker.ts';
 import type { FixedScenario } from './fixedScenario.ts';
@@ -21,21 +22,21 @@ export interface SystemProperty {
   readonly isAboutLoss?: boolean;
   /** No scenario sets out to show it, so it cannot pass. A violation counts unless the user has selected other properties. */
   readonly isOnlyWatched?: boolean;
+  /** The member by which a driver promises it. It then needs a verdict, as if the user had asked for it. */
+  readonly declaredBy?: string;
 }
 
 /** A situation that fixed scenarios must bring about. Its properties pass only if one of them has shown it, and has passed. */
 export interface FixedGoal<Driver, S extends Step> {
   readonly properties: readonly string[];
-  /** What a checker must see. It completes "no run has shown that ...". */
-  readonly situation: string;
+  /** What a checker must see. */
+  readonly situation: Situation;
   /** Further situations, from any scenario. Without them the properties pass, and the report lists them as not seen. */
-  readonly proof?: readonly string[];
+  readonly proof?: readonly Situation[];
   /** A sound system may be unable to show the situation. Its scenarios must run, but only once. */
   readonly isOptional?: boolean;
-  /** It is optional, comes after all others, and runs only if `--time` allows. A run with little time thus still gets its verdict. */
+  /** Random scenarios take its place. It runs only if the user names its scenario, and no verdict waits for it. */
   readonly isExtra?: boolean;
-  /** It is extra, and runs only if the user names its scenario. */
-  readonly isOnRequest?: boolean;
   /** It gives a main row of the report's table. Such goals run first, the lowest number first, whatever has failed. */
   readonly tableRow?: number;
   /** Its violation would make the advice for any other harmful. So it begins first, and `--bail` lets it end. */

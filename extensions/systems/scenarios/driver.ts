@@ -29,6 +29,8 @@ export interface SystemDriver {
   readonly jobs?: number;
   /** Set where the kit has made the driver from a user's file. Messages then name what has failed, and no method. */
   readonly isFromFile?: boolean;
+  /** Set by the kit where the driver and its programs run in a simulation. */
+  readonly isSimulated?: boolean;
   /** Ends all processes, also frozen ones, and removes their data. */
   close(): Promise<unknown>;
 }

@@ -19,6 +19,8 @@ export interface NamedFault {
   readonly needs: readonly string[];
   /** Whether it means anything for this sort of system. Where it does not, no report misses it. */
   appliesTo?(driver: SystemDriver): boolean;
+  /** What a user is told who names it where it does not apply. */
+  readonly misplaced?: string;
   /** Why this design cannot be given the fault, although its driver has the methods. */
   obstacle?(driver: SystemDriver): string | undefined;
 }
@@ -60,7 +62,8 @@ export function offeredBy<Fault extends NamedFault>(driver: SystemDriver, faults
 
 function reasonAgainst(fault: NamedFault, driver: SystemDriver, names: readonly string[]): string | undefined {
   const { name, needs } = fault;
-  if (fault.appliesTo?.(driver) === false) return names.includes(name) ? 'it is for another sort of store' : undefined;
+  const { misplaced = 'it is for another sort of store' } = fault;
+  if (fault.appliesTo?.(driver) === false) return names.includes(name) ? misplaced : undefined;
   const declared = driver.notPromised?.[name];
   // A user who names a fault wants to see what it does, whatever the design promises.
   if (declared !== undefined && !names.includes(name)) return `not promised: ${declared}`;

@@ -3,7 +3,6 @@
  * It also declares a scenario, and the `Session` that plays one on a driver. `drivers/kinds.ts` lists the kinds.
  */
 
-import type * as fc from 'fast-check';
 import { type SubjectName, subjectNames } from '../../../model/subjects.ts';
 import type { SchemaOf } from '../../../model/util/schema.ts';
 import type { Likeness, MachineLimit } from '../../../reports/cases/kind.ts';
@@ -12,12 +11,7 @@ import type { Run } from '../history/run.ts';
 import type { Check, FixedGoal, Step, SystemProperty } from './check.ts';
 import type { SystemDriver } from './driver.ts';
 import type { NamedFault } from './faultSelection.ts';
-
-/** A random scenario, with the size of its cluster if that is not the usual one. */
-export interface DrawnScenario<S extends Step = Step> {
-  readonly nodes?: number;
-  readonly steps: readonly S[];
-}
+import type { Repertoire } from './repertoire.ts';
 
 /** The properties of all checks of a kind, in the order of their subjects. */
 export function propertiesOf({ checks }: Pick<AnyKind, 'checks'>): readonly SystemProperty[] {
@@ -32,6 +26,8 @@ export function plays({ name, playsAlso }: Pick<AnyKind, 'name' | 'playsAlso'>, 
 
 /** Plays scenarios on one open system, one after the other. A system on which one has failed is closed, but see `goOnAfter`. */
 export interface Session<S extends Step> {
+  /** Called in place of `heal` after opening, with the steps of the first scenario. */
+  open?(steps: readonly S[]): Promise<void>;
   /** Called before the first step of each scenario. */
   begin?(): Promise<void>;
   /** The step in words, with the names of its nodes. */
@@ -63,6 +59,12 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly members: MemberTypes<Driver>;
   /** The optional methods without which a run can go on, if they turn out never to work. */
   readonly dispensable?: readonly string[];
+  /** Whether the user has written such a method, and has thereby promised that it works. True when absent. */
+  isOwnMethod?(driver: Driver, method: string): boolean;
+  /** The methods that belong to one which the driver has, and that it lacks. */
+  forgottenMethods?(driver: Driver): readonly string[];
+  /** The faults about which the driver promises something by name. */
+  promisedFaults?(driver: Driver): readonly string[];
   /** All verdicts come from these. Of the violations at one event, that of the first check leads the report. */
   readonly checks: readonly Check<Driver, S>[];
   /** A driver conforms only if it has the methods for all properties of this subject. */
@@ -71,21 +73,21 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   /** What is wrong with a driver whose members have the right types. */
   problems?(driver: Driver): readonly string[];
   /** All goals in the order of their importance, given those of the checks. By default just those. */
-  goals?(driver: Driver, ofChecks: readonly FixedGoal<Driver, S>[]): readonly FixedGoal<Driver, S>[];
+  goals?(
+    driver: Driver,
+    ofChecks: readonly FixedGoal<Driver, S>[],
+    excusesLosses?: boolean,
+  ): readonly FixedGoal<Driver, S>[];
   /** The fault that a fixed scenario is about. One scenario of each fault runs before a second of any. */
   faultOf?(steps: readonly S[]): string;
   /** Whether these steps must be played on a system that has played no others. */
   needsFresh?(steps: readonly Step[]): boolean;
   /** What a fault could hit, such as `the leader`, so that the report can name what it has not. */
   targetsOf?(fault: NamedFault, driver: Driver): readonly string[];
-  /** How many random scenarios run unless the user says so; 5 when absent. */
-  readonly runs?: number;
-  /** Further ones then run until the random scenarios have had this share of the time. */
+  /** Further random scenarios run until they have had this share of the time. */
   readonly generatedShare?: number;
   /** How long a run goes on after its first violation unless the user says so; to its end when absent. */
   readonly afterViolationMs?: number | undefined;
-  /** The most random steps in one of them; 10 when absent. */
-  readonly maxSteps?: number;
   /** What shrinking tries in the place of a step that it cannot drop. */
   simpler?(step: S): readonly S[];
   /** One of `harshnesses`: that of the harshest fault among these steps. */
@@ -98,7 +100,7 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   ): { readonly circumstance: string; readonly advice: string } | undefined;
   /** What a violation after these steps shares with others of the same cause, if there can be any. */
   likenessOf?(
-    violation: Pick<Violation, 'property' | 'kind' | 'harshness' | 'isDeletionOfAll'>,
+    violation: Pick<Violation, 'property' | 'kind' | 'harshness' | 'extent'>,
     steps: readonly S[],
     driver: Driver,
   ): Likeness | undefined;
@@ -108,15 +110,13 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly faults?: readonly NamedFault[];
   /** The members or nodes that a driver lacks to take a step of a fixture. */
   lacking?(step: S, driver: Driver): readonly string[];
-  /** One random step that this driver can take. */
-  steps?(driver: Driver): fc.Arbitrary<S>;
-  /** In place of `steps`: whole random scenarios of about this length. */
-  swarm?(driver: Driver, length: number): fc.Arbitrary<DrawnScenario<S>>;
+  /** What its random scenarios are made of: for the usual size of a cluster, and then for each other. */
+  repertoires(driver: Driver): readonly [Repertoire<S>, ...Repertoire<S>[]];
   /** The step in words, such as "crash follower1". */
   describe(step: S): string;
-  /** What no scenario tries on this driver, each with its reason or remedy. */
+  /** What no run on such a driver tries, each with its reason or remedy. */
   notTried?(driver: Driver): readonly string[];
-  /** Those of these lines that name a fault or a promise which another driver would get. The first screen shows them. */
+  /** The faults and promises that another driver would get, in the same form. The first screen shows them. */
   skipped?(driver: Driver): readonly string[];
   /** What this machine keeps a run from trying, beside the shared `faults`. */
   machineLimits?(driver: Driver): readonly MachineLimit[];
@@ -130,7 +130,7 @@ export interface AnyKind
   readonly members: Readonly<Record<string, MemberType>>;
   readonly stepSchema: SchemaOf<never>;
   readonly checks: readonly AnyCheck[];
-  goals?(driver: SystemDriver, ofChecks: readonly AnyGoal[]): readonly AnyGoal[];
+  goals?(driver: SystemDriver, ofChecks: readonly AnyGoal[], excusesLosses?: boolean): readonly AnyGoal[];
 }
 
 /** A goal of any kind. */
@@ -152,6 +152,8 @@ export interface SystemScenario {
   readonly only?: readonly string[];
   /** The size of the cluster, if it is not the driver's usual one. */
   readonly nodes?: number;
+  /** Decides all timing and randomness of a simulation. Without it, each simulated run takes another. */
+  readonly seed?: number;
   /** Played first, on a fresh system, because the failure may need them. */
   readonly earlier?: readonly EarlierScenario[];
   readonly steps: readonly Step[];

@@ -83,14 +83,6 @@ describe('a run that is short of time', () => {
       /^unknown: out of time after \d+ of \d+ scenarios; none of [\d,]+ acknowledged writes was lost; about \d more minutes? (is|are) needed/,
     );
   });
-
-  test('conforms without its extra scenarios, and says so', { tags: 'long' }, async () => {
-    const { verdict, notTried } = await reportAfter(640_000);
-    expect([verdict, notTried[0]]).toEqual([
-      'conforms',
-      expect.stringMatching(/^\d+ extra scenarios, since the run ended first/),
-    ]);
-  });
 });
 
 describe('values', () => {

@@ -1,6 +1,7 @@
 /** The fixed scenarios that measure what a fault costs: the loss of the leader's machine, and those that test a budget. */
 
 import { durations } from '../../host/durations.ts';
+import { adviceFor } from '../scenarios/advice.ts';
 import { allowanceFor, MACHINE_LOSS } from './driver/budget.ts';
 import { asReplicated, replicationOf } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
@@ -75,7 +76,7 @@ function beyondBudget({ name, reach, actions: [action] }: Fault, driver: Store):
     awaitAnswer,
     findWorstLoss,
   );
-  return [{ properties: ['DU-1'], situation: wasInForce(name), scenarios, ...(!isShutdown && { isOnRequest: true }) }];
+  return [{ properties: ['DU-1'], situation: wasInForce(name), scenarios, ...(!isShutdown && { isExtra: true }) }];
 }
 
 /** The goals that only a store with a budget has. */
@@ -99,9 +100,19 @@ export function canCountSurvivors(driver: Store): boolean {
 
 /** A budget counts as kept only where an upper bound is known, so each measurement of a fault that may lose must find one. */
 export function boundGoals(goals: readonly StoreGoal[], driver: Store): readonly StoreGoal[] {
-  return goals.flatMap(({ scenarios: [first], isOnRequest, isExtra }) => {
-    const fault = first && !isOnRequest && !isExtra ? budgetedFault(first.steps, driver) : undefined;
+  const ofMeasured = goals.flatMap(({ scenarios: [first], isExtra }) => {
+    const fault = first && !isExtra ? budgetedFault(first.steps, driver) : undefined;
     if (first === undefined || fault === undefined || !allowanceFor(driver.budget, fault).lostMs) return [];
     return { properties: ['DU-1'], situation: situations.lossIsBounded, scenarios: [first] };
   });
+  return [...ofMeasured, ...blindGoals(driver)];
+}
+
+/** A budget that names the loss of a machine has no evidence while the kit cannot count what that leaves. */
+function blindGoals(driver: Store): readonly StoreGoal[] {
+  const own = driver.budget?.[MACHINE_LOSS];
+  const isNamed = typeof own === 'object' && own.lostMs !== undefined;
+  if (!isNamed || driver.nodes.length === 1 || canCountSurvivors(driver)) return [];
+  const obstacle = `${adviceFor(['readNode'], driver)}, or remove the budget for ${MACHINE_LOSS}`;
+  return [{ properties: ['DU-1'], situation: situations.lossIsBounded, obstacle, scenarios: [] }];
 }

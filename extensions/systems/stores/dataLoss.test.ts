@@ -1,12 +1,14 @@
 /** Flaws that need a fault of the machines, keys, or a rare moment. `replicated.test.ts` has those of the protocol. */
 import { describe, expect, test } from 'vitest';
 import { isWhole } from '../../../adapters/testing/effort.ts';
-import type { SystemResult } from '../runner/checkSystem.ts';
+import { checkSystem, type SystemResult } from '../runner/checkSystem.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
+import { inFakeTime } from '../testing/fakeTime.ts';
 import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../testing/memoryCluster.ts';
 import { type Misses, withKeys } from '../testing/memoryKeys.ts';
 import { check, complaints } from '../testing/verdicts.ts';
 import type { Replicated } from './driver/store.ts';
+import { onlySimulated } from './faults/fault.ts';
 import { faults } from './faults/index.ts';
 
 const violations = ({ findings }: SystemResult) => findings.filter(({ status }) => status === 'violation');
@@ -26,7 +28,7 @@ describe('faults of the machines', () => {
   test.each(mutants)('"%s" shows under %s, and only there', { tags: 'long' }, async (flaw, fault, finding, ...more) => {
     const open = () => memoryCluster(flaw, 'machine faults', ...more);
     const options = { properties: finding.split(' ', 1), bail: true };
-    const result = await check(open, { ...options, nemesis: fault });
+    const result = await inFakeTime(() => checkSystem(open, { ...options, nemesis: fault }));
     expect(found(result)).toEqual([finding]);
     expect(violations(result)[0]?.scenario.steps.length).toBeLessThanOrEqual(6);
     expect((await check(open, { ...options, nemesis: 'none' })).verdict).toBe('conforms');
@@ -34,8 +36,10 @@ describe('faults of the machines', () => {
 
   test('each has a mutant', () => {
     expect(mutants.map(([, fault]) => fault).sort()).toEqual(
-      // Those need real files or containers, and have their mutants in `crashPoints/`, `faults/` and `../commands/`.
+      // Those need real files, containers or a simulation. Their mutants are in `crashPoints/`, `faults/`,
+      // `../commands/` and `../testing/raft/`.
       faults
+        .filter((fault) => fault.appliesTo !== onlySimulated.appliesTo)
         .flatMap(({ name, title }) =>
           title && !['crash-points', 'second-process', 'first-start', 'recreate'].includes(name) ? name : [],
         )
@@ -47,14 +51,15 @@ describe('faults of the machines', () => {
     'a sound cluster with keys survives all (case %#)',
     { tags: 'long' },
     async (...freedoms) => {
-      const open = () => ({ ...withKeys(memoryCluster('machine faults', ...freedoms)), monotonicReads: !freedoms[0] });
+      const promises = { monotonicReads: !freedoms[0], concurrentKeyWrites: true };
+      const open = () => ({ ...withKeys(memoryCluster('machine faults', ...freedoms)), ...promises });
       expect(complaints(await check(open, { runs: isWhole ? 20 : 2 }))).toEqual([]);
     },
   );
 
   test('one that is never proven gives unknown', { tags: 'long' }, async () => {
     const result = await check(() => ({ ...memoryCluster(), cutPower: async () => {} }), { properties: ['DU-1'] });
-    expect(complaints(result)).toEqual([expect.stringContaining('no run has shown that the fault power took effect')]);
+    expect(complaints(result)).toEqual([expect.stringContaining('not shown: the fault power took effect')]);
   });
 });
 

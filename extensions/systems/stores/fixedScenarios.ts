@@ -9,12 +9,20 @@ import type { Fault } from './faults/fault.ts';
 import { faultsFor } from './faults/index.ts';
 import { extra } from './goals/goals.ts';
 import { lostDiskGoals, stayIdle } from './goals/placementScenarios.ts';
-import { type StoreGoal, scenario, writers } from './goals/shorthands.ts';
+import { type StoreGoal, scenario, write, writers } from './goals/shorthands.ts';
 import { situations } from './goals/situations.ts';
+import type { StoreStep } from './goals/step.ts';
 import { gridGoals } from './grid.ts';
 import { longOutageGoals } from './longOutages.ts';
-import { withOnRequest } from './onRequest.ts';
 import { withTableRows } from './tableRows.ts';
+
+/** Without any fault, a flaw shows soonest and plainest. A shutdown and a start of each node come next. */
+const ordinaryUse: StoreGoal = {
+  properties: ['DU-1', 'WQ-6'],
+  situation: situations.readBack,
+  isOptional: true,
+  scenarios: scenario('ordinary-use', 'ordinary use, without any fault', write, writers, write),
+};
 
 function membershipGoals(driver: Store): readonly StoreGoal[] {
   if (driver.addNode === undefined || driver.removeNode === undefined) return [];
@@ -42,11 +50,25 @@ function idleUnlessLoaded(goal: StoreGoal): StoreGoal {
 }
 
 /** All goals in the order of their importance, given those of the checks. */
-export function fixedScenarios(driver: Store, ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
+export function fixedScenarios(
+  driver: Store,
+  ofChecks: readonly StoreGoal[],
+  excusesLosses = false,
+): readonly StoreGoal[] {
   const offered = offeredBy(driver, faultsFor(asSharded(driver) !== undefined));
-  const chosen = withOnRequest(inOrder(driver, offered, ofChecks), offered, driver);
+  const chosen = [ordinaryUse, ...inOrder(driver, offered, ofChecks)];
   const goals = withTableRows(chosen, [...new Set([crash, ...offered])], driver);
+  if (driver.isSimulated && driver.budget === undefined && !excusesLosses) return goals.map(unmeasured);
   return [...goals, ...boundGoals(goals, driver)];
+}
+
+/** A simulation fills no table, since its times are not those of a real machine. So its faults need not last or recur. */
+function unmeasured({ tableRow: _, ...goal }: StoreGoal): StoreGoal {
+  const briefly = (step: StoreStep): readonly StoreStep[] => {
+    if (step.do === 'awaitAnswer') return [write];
+    return step.do === 'findWorstLoss' ? [] : [step];
+  };
+  return { ...goal, scenarios: goal.scenarios.map((each) => ({ ...each, steps: each.steps.flatMap(briefly) })) };
 }
 
 function inOrder(driver: Store, offered: readonly Fault[], ofChecks: readonly StoreGoal[]): readonly StoreGoal[] {
@@ -57,7 +79,9 @@ function inOrder(driver: Store, offered: readonly Fault[], ofChecks: readonly St
   const costs = [...machineLossGoals(driver, offered), ...budgetGoals(driver, offered)];
   // A store with a placement has its own steps for a short crash of one node, but none for a long one or for several nodes.
   const withCrash = sharded ? [crash, ...offered] : offered;
-  const last = [...longOutageGoals(driver, withCrash), ...gridGoals(withCrash, driver), ...membershipGoals(driver)];
+  // The many random scenarios of a simulation cover the grid.
+  const grid = driver.isSimulated ? [] : gridGoals(withCrash, driver);
+  const last = [...longOutageGoals(driver, withCrash), ...grid, ...membershipGoals(driver)];
   if (sharded === undefined) return [...firsts, ...costs, ...ofChecks, ...further, ...last];
   // Such nodes tend to start slowly, so the verdict waits for only one scenario in which each fault loses no write.
   const ifTime = further.map((goal) => (goal.properties.includes('DU-1') ? extra(goal) : goal));

@@ -251,13 +251,13 @@ test('the value of a write that was only seen, and never acknowledged, gets time
   expect(await kindsWith(lagging, { scenarios: ['followers crash in turn'] }, true)).toEqual([]);
 });
 
-test('values are left out for a driver whose write drops them', { tags: 'long' }, async () => {
+test('a driver whose write drops the values is checked without them, and cannot pass', { tags: 'long' }, async () => {
   const open = (): Replicated => {
     const sound = replicatedStore({ ...design, hasValues: true, hasFewValues: true });
     return { ...sound, write: (id) => sound.write(id) };
   };
   const { verdict, notTried } = await check(open, { scenarios: ['followers crash in turn'] });
-  expect(verdict).toBe('conforms');
+  expect(verdict).toBe('unknown');
   expect(notTried).toContainEqual(expect.stringContaining('does not return the value that write() got'));
 });
 

@@ -5,27 +5,37 @@
 
 import type { SubjectName } from '../../../model/subjects.ts';
 import { durations } from '../../host/durations.ts';
+import { harshnesses } from '../history/checker.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { targets } from './checks/hits.ts';
 import { placementAndQuorumChecks, placementChecks, plainChecks, quorumChecks } from './checks/index.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
+import { RESTART_NEW } from './faults/crash.ts';
 import type { Fault } from './faults/fault.ts';
 import { faultsFor } from './faults/index.ts';
 import { blameFor, faultIn } from './faults/steps.ts';
 import { fixedScenarios } from './fixedScenarios.ts';
+import { repertoires } from './generator/repertoire.ts';
 import type { StoreCheck } from './goals/shorthands.ts';
 import type { StoreStep } from './goals/step.ts';
 import { targetsOf } from './grid.ts';
 import { likenessOf } from './likeness.ts';
-import { dispensable, placementMembers, problemsOf, quorumMembers, storeMembers } from './members.ts';
+import {
+  dispensable,
+  forgottenMethods,
+  isOwnMethod,
+  placementMembers,
+  problemsOf,
+  quorumMembers,
+  storeMembers,
+} from './members.ts';
 import { harshnessOf, milder } from './milder.ts';
 import { notTried } from './notTried.ts';
 import { procedureGoals } from './procedures/scenarios.ts';
 import { rehearses } from './procedures/steps.ts';
 import { StoreSession } from './session.ts';
 import { describeStep, lacking, simplerSteps, stepSchema } from './steps.ts';
-import { swarm } from './swarm.ts';
 
 /** The checks that all stores share count for the subject `quorum`, which a store without one must not be said to pass. */
 function countedFor<Driver extends Store>(subjects: readonly SubjectName[], checks: readonly StoreCheck<Driver>[]) {
@@ -38,6 +48,7 @@ function countedFor<Driver extends Store>(subjects: readonly SubjectName[], chec
 function faultOf(steps: readonly StoreStep[]): string {
   // Each scenario of a procedure stands for itself, so that all of them run before the second one of any fault.
   if (rehearses(steps)) return JSON.stringify(steps);
+  if (harshnessOf(steps) === harshnesses.none) return 'none';
   const has = (name: string): boolean => steps.some((step) => step.do === name);
   return has('replace') ? 'empty disk' : (faultIn(steps)?.name ?? (has('lose') ? 'empty disk' : 'crash'));
 }
@@ -53,14 +64,20 @@ export const plain = {
   afterViolationMs: durations.runner.afterViolationMs,
   generatedShare: 0.25,
   dispensable,
+  isOwnMethod,
+  forgottenMethods,
+  promisedFaults: ({ budget = {} }) => Object.keys(budget),
   problems: problemsOf,
-  goals: (driver, ofChecks) => [...procedureGoals(driver), ...fixedScenarios(driver, ofChecks)],
-  needsFresh: rehearses,
+  goals: (driver, ofChecks, excusesLosses) => [
+    ...procedureGoals(driver),
+    ...fixedScenarios(driver, ofChecks, excusesLosses),
+  ],
+  needsFresh: (steps) => rehearses(steps) || steps[0]?.do === RESTART_NEW,
   faultOf,
   targetsOf: (fault: Fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),
   notTried,
   stepSchema,
-  swarm,
+  repertoires,
   simpler: simplerSteps,
   harshnessOf,
   milder,
@@ -81,7 +98,7 @@ export const replicated: Kind<Replicated, StoreStep> = {
   checks: quorumChecks,
 };
 
-/** A store with a placement. Its nodes tend to start slowly, so it gets fewer and shorter random scenarios. */
+/** A store with a placement. */
 export const sharded: Kind<Sharded, StoreStep> = {
   ...plain,
   name: 'sharded',
@@ -92,8 +109,6 @@ export const sharded: Kind<Sharded, StoreStep> = {
   mainSubject: 'clones',
   faults: faultsFor(true),
   afterViolationMs: undefined,
-  runs: 2,
-  maxSteps: 6,
 };
 
 /** A store with both. */

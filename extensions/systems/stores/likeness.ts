@@ -8,7 +8,7 @@ import type { Likeness } from '../../../reports/cases/kind.ts';
 import { harshnesses, type Violation } from '../history/checker.ts';
 import type { Store } from './driver/store.ts';
 import type { StoreStep } from './goals/step.ts';
-import { harshnessOf } from './milder.ts';
+import { faultsOf, harshnessOf } from './milder.ts';
 
 /**
  * The kinds of each sort of harm, with their promises. Those of crash states come first, since they have a repair and
@@ -39,23 +39,20 @@ const sorts: Readonly<Record<string, readonly (readonly [property: string, kind:
 
 /** Undefined for a violation that stands alone. */
 export function likenessOf(
-  {
-    property,
-    kind,
-    harshness,
-    isDeletionOfAll,
-  }: Pick<Violation, 'property' | 'kind' | 'harshness' | 'isDeletionOfAll'>,
+  { property, kind, harshness, extent }: Pick<Violation, 'property' | 'kind' | 'harshness' | 'extent'>,
   steps: readonly StoreStep[],
   { nodes }: Store,
 ): Likeness | undefined {
   const needed = harshness ?? harshnessOf(steps);
-  // Partitions, full disks and failed calls share this number, but no cause.
-  if (needed === harshnesses.other) return undefined;
+  // A search of crash points has tried many failed calls within one step, and each may have a cause of its own.
+  if (harshness === harshnesses.other) return undefined;
+  // Partitions, full disks and lost machines share a number, but no cause.
+  const faults = needed === harshnesses.other ? faultsOf(steps).join('+') : needed;
   // A cluster may lose writes in a failover for quite another reason than on its disks.
   const scope = nodes.length > 1 ? property : 'any promise';
   for (const [sort, kinds] of Object.entries(sorts)) {
     const rank = kinds.findIndex((each) => each[0] === property && each[1] === kind);
-    if (rank >= 0) return { key: `${sort}/${needed}/${scope}`, rank: isDeletionOfAll ? 0 : rank + 1 };
+    if (rank >= 0) return { key: `${sort}/${faults}/${scope}`, rank: extent === 'all saved' ? 0 : rank + 1 };
   }
   return undefined;
 }

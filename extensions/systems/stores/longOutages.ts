@@ -7,6 +7,7 @@ import { durations } from '../../host/durations.ts';
 import { asReplicated, asSharded, quorumOf } from './driver/design.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import type { Fault } from './faults/fault.ts';
+import { absences } from './faults/index.ts';
 import { stepsOf, wasInForce } from './goals/goals.ts';
 import {
   awaitAnswer,
@@ -29,13 +30,6 @@ import { isLazy, isLeaderless, toleratedOutages } from './state/quorum.ts';
 const oldKeys = { do: 'writeOldKeys' } as const;
 const properties = ['DU-1', 'WQ-3', 'WQ-12', 'WQ-13', 'SC-24', 'CL-4'];
 
-/** The faults under which a node stores nothing, each with the words for that. */
-const absences = new Map([
-  ['crash', 'down'],
-  ['freeze', 'frozen'],
-  ['partition', 'cut off'],
-]);
-
 /** One scenario of each fault has much to catch up. The other outages need only the time. */
 const fewerWrites = [{ do: 'outlast', writes: 2000 }, write] as const;
 
@@ -53,8 +47,8 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const goal = (target: string, who: string, ...steps: readonly StoreStep[]): StoreGoal => ({
     properties,
     situation: wasInForce(name),
-    // The table's row on a follower comes from its long outage.
-    ...(steps.includes(findWorstLoss) ? { isOptional: true } : { isExtra: true }),
+    // The table's row on a follower comes from its long outage, and few random scenarios let one node miss so much.
+    ...(steps.includes(oldKeys) ? { isOptional: true } : { isExtra: true }),
     scenarios: scenario(`${name}-${target}-long`, `${who} ${state} for long`, writers, ...steps),
   });
   const replicated = asReplicated(driver);

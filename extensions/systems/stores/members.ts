@@ -37,6 +37,7 @@ export const storeMembers: MemberTypes<Store> = {
   writeTimeoutMs: 'count?',
   outageMs: 'count?',
   monotonicReads: 'boolean?',
+  concurrentKeyWrites: 'boolean?',
   putKey: 'function?',
   deleteKey: 'function?',
   readKeys: 'function?',
@@ -56,6 +57,13 @@ export const storeMembers: MemberTypes<Store> = {
   recreate: 'function?',
   bringUp: 'function?',
   crashPoints: 'function?',
+  delayLinks: 'function?',
+  resetConnections: 'function?',
+  slowDisk: 'function?',
+  failDisk: 'function?',
+  skewClock: 'function?',
+  crashAmid: 'function?',
+  survivesClockFaults: 'boolean?',
   addProof: 'function?',
   runSecondProcess: 'function?',
   deleteId: 'function?',
@@ -105,6 +113,22 @@ export const dispensable: readonly string[] = [
   ]),
 ];
 
+/**
+ * The kit supplies the crash points, and all methods of a compose file but its repair. If one of those does not work, that
+ * is something which the target cannot have.
+ */
+export function isOwnMethod({ isFromFile }: Store, method: string): boolean {
+  return isFromFile ? method === 'repair' : method !== 'crashPoints';
+}
+
+/** The methods without which one that the driver has is never called. A driver that says why it lacks one has not forgotten it. */
+export function forgottenMethods(driver: Store): readonly string[] {
+  const has = (name: string): boolean => Reflect.get(driver, name) !== undefined;
+  const ofWorkloads = workloads.flatMap(({ needs: [writes, ...others] }) => (writes && has(writes) ? others : []));
+  const needed = [...ofWorkloads, ...(has('readNodeValue') && !has('valueEvery') ? ['readValue'] : [])];
+  return needed.filter((name) => !has(name) && driver.unavailable?.[name] === undefined);
+}
+
 /** A driver that has forgotten or misspelt its quorum or its placement must not pass on the few checks of a plain store. */
 function plainProblems(driver: Store): readonly string[] {
   return Object.entries({ quorum: quorumMembers, placement: placementMembers }).flatMap(([needed, members]) => {
@@ -138,9 +162,13 @@ export const storeBudgetSchema = budgetSchema(faults.map(({ name }) => name));
 
 const asBudget = validatorOf(storeBudgetSchema, 'budget');
 
-function budgetProblems({ budget }: Store): readonly string[] {
+function budgetProblems(driver: Store): readonly string[] {
+  const { budget } = driver;
+  const limits = ['lostMs', 'stalledMs'];
+  const misplaced = limits.find((name) => Reflect.get(driver, name) !== undefined);
+  if (misplaced !== undefined) return [`${misplaced} belongs in budget, as in budget: { ${misplaced}: 1000 }`];
   if (budget === undefined) return [];
-  const known = ['lostMs', 'stalledMs', ...faults.map(({ name }) => name), MACHINE_LOSS];
+  const known = [...limits, ...faults.map(({ name }) => name), MACHINE_LOSS];
   const stray = Object.keys(budget).find((name) => !known.includes(name));
   if (stray !== undefined) return [`budget names ${stray}${didYouMean(stray, known)}; there are: ${known.join(', ')}`];
   const checked = asBudget(budget);

@@ -13,6 +13,12 @@ const calm = new Set(['write', 'read', 'startWriters', 'writeOldKeys', 'startTra
 /** The steps that do something to the disks or the members of a store, although they belong to no fault. */
 const upheavals = new Set(['replace', 'lose', 'addNode', 'removeNode', 'runProcedure']);
 
+/** The step that only kills, for each that cuts the power. */
+const kills = new Map([
+  [power.name, 'stop'],
+  ['power-loop', 'crash-loop'],
+]);
+
 function harshnessOfStep(step: StoreStep): number {
   const fault = faultIn([step]);
   if (fault === power) return harshnesses.power;
@@ -25,6 +31,12 @@ export function harshnessOf(steps: readonly StoreStep[]): number {
   return Math.max(harshnesses.none, ...steps.map(harshnessOfStep));
 }
 
+/** The names of the faults and upheavals in these steps, each once and in the order of the alphabet. */
+export function faultsOf(steps: readonly StoreStep[]): readonly string[] {
+  const harsh = steps.filter((step) => harshnessOfStep(step) !== harshnesses.none);
+  return [...new Set(harsh.map((step) => faultIn([step])?.name ?? step.do))].sort();
+}
+
 /** A kill takes the place of each power loss, or else of each second process. Without any of those, all faults are left out. */
 export function milder(steps: readonly StoreStep[]): readonly StoreStep[] | undefined {
   const harshness = harshnessOf(steps);
@@ -34,5 +46,5 @@ export function milder(steps: readonly StoreStep[]): readonly StoreStep[] | unde
   if (harshness < harshnesses.power && steps.some(isShared))
     return steps.map((step) => (isShared(step) && 'nodes' in step ? { do: 'restart', nodes: step.nodes } : step));
   if (harshness < harshnesses.power) return steps.filter((step) => calm.has(step.do));
-  return steps.map((step) => (step.do === power.name && 'nodes' in step ? { ...step, do: 'stop' } : step));
+  return steps.map((step) => ('nodes' in step ? { ...step, do: kills.get(step.do) ?? step.do } : step));
 }

@@ -61,14 +61,17 @@ export function notTried(driver: Store): readonly string[] {
       ? ['stale reads between a fault and the recovery from it, if the budget lets it take those writes']
       : []),
     ...unused,
+    ...(driver.putKey && !driver.concurrentKeyWrites
+      ? ['two writes of one key at once (declare concurrentKeyWrites)']
+      : []),
     ...(driver.crashPoints && !driver.compact ? [`a compaction on request (${adviceFor(['compact'], driver)})`] : []),
     ...valuesNotTried(driver),
     ...(driver.writeExpiring ? ['demanding that a key is gone some time after it has expired'] : []),
     ...(driver.transact && driver.isolation === undefined
       ? ['transactions that contend for the same rows (name their isolation level under isolation)']
       : []),
-    driver.procedures
-      ? 'clock faults, and the quorum once a procedure has begun'
-      : 'clock faults, and changes of membership during a fault',
+    (driver.isSimulated ? '' : 'clock faults, and ') +
+      (driver.procedures ? 'the quorum once a procedure has begun' : 'changes of membership during a fault'),
+    ...(driver.isSimulated ? ['real processes, disks and networks (leave out --simulate)'] : []),
   ];
 }

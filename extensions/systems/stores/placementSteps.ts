@@ -9,13 +9,16 @@ import type { PlacementStep } from './goals/step.ts';
 
 /** No step takes the disk with the last complete replica of a shard, so no loss is excused. */
 export class PlacementSteps {
+  private readonly driver: Sharded;
+  private readonly run: Run;
+  readonly cluster: PlacementCluster;
   #isForgotten = false;
 
-  constructor(
-    private readonly driver: Sharded,
-    private readonly run: Run,
-    readonly cluster: PlacementCluster,
-  ) {}
+  constructor(driver: Sharded, run: Run, cluster: PlacementCluster) {
+    this.driver = driver;
+    this.run = run;
+    this.cluster = cluster;
+  }
 
   async apply(step: PlacementStep): Promise<void> {
     const { cluster } = this;

@@ -133,7 +133,7 @@ test.each(['b', 'c'])('a fixed leader that waits for %s while that hangs shows',
     const freeze = async (node: string, on: boolean) => frozen.set(node, on) && sound.freeze?.(node, on);
     return { ...sound, freeze, write: async (id) => (frozen.get(favourite) ? 'unknown' : sound.write(id)) };
   };
-  expect(failed(await check(open, { properties: ['WQ-12'], bail: true }))).toEqual(['WQ-12']);
+  expect(failed(await check(open, { properties: ['WQ-12'], bail: true, runs: 8 }))).toEqual(['WQ-12']);
 });
 
 test('a driver that has not declared its fixed leader is told so', async () => {
@@ -312,9 +312,12 @@ describe('an optional method that never works', () => {
     ['replace', throwing],
     ['replace', never],
     ['fullCopies', throwing],
-  ])('%s is left out, and the certificate says so (case %#)', async (method, broken) => {
+  ])('%s is left out, so that the run cannot pass (case %#)', async (method, broken) => {
     const result = await check(changed({ [method]: broken }), { scenarios });
-    expect(result).toMatchObject({ verdict: 'conforms', findings: [] });
+    expect(result).toMatchObject({ verdict: 'unknown', findings: [] });
+    expect(result.properties).toContainEqual(
+      expect.objectContaining({ reason: expect.stringContaining(`mend ${method}, or remove it`) }),
+    );
     expect(result.notTried).toContainEqual(expect.stringContaining(`does not work: the driver's ${method}()`));
   });
 

@@ -14,6 +14,7 @@ import { Measuring } from './cluster/measuring.ts';
 import { PlacementCluster } from './cluster/placementCluster.ts';
 import { asReplicated, asSharded, quorumOf, replicationOf } from './driver/design.ts';
 import type { Store } from './driver/store.ts';
+import { RESTART_NEW } from './faults/crash.ts';
 import { faults } from './faults/index.ts';
 import { inject } from './faults/steps.ts';
 import { type FaultStep, LONG_OUTAGE_WRITES, type StoreStep } from './goals/step.ts';
@@ -30,6 +31,8 @@ const LATER_WRITES = 4;
 
 /** The session of a store. */
 export class StoreSession implements Session<StoreStep> {
+  private readonly driver: Store;
+  private readonly run: Run;
   readonly #cluster: Cluster;
   readonly #placement: PlacementSteps | undefined;
   readonly #rehearsal: RehearsalSteps;
@@ -38,10 +41,9 @@ export class StoreSession implements Session<StoreStep> {
   /** The steps since the cluster last came to rest, which `findWorstLoss` repeats. */
   #steps: StoreStep[] = [];
 
-  constructor(
-    private readonly driver: Store,
-    private readonly run: Run,
-  ) {
+  constructor(driver: Store, run: Run) {
+    this.driver = driver;
+    this.run = run;
     const sharded = asSharded(driver);
     this.#placement = sharded && new PlacementSteps(sharded, run, new PlacementCluster(sharded, run, faults));
     this.#cluster = this.#placement?.cluster ?? new Cluster(driver, run, faults, Liveness);
@@ -49,6 +51,15 @@ export class StoreSession implements Session<StoreStep> {
     this.#rehearsal = new RehearsalSteps(driver, run, this.#cluster, look);
     this.#measuring = new Measuring(run, this.#cluster);
     this.#rest = run.view(Rest);
+  }
+
+  async open([first]: readonly StoreStep[]): Promise<void> {
+    const cluster = this.#cluster;
+    if (first?.do !== RESTART_NEW || !(await cluster.awaitSetup())) {
+      await cluster.liveness.ready();
+      await this.heal();
+    }
+    await cluster.nodes.syncDisks(cluster.nodes.members);
   }
 
   begin(): Promise<void> {
@@ -81,7 +92,7 @@ export class StoreSession implements Session<StoreStep> {
     if ('nodes' in step) return this.#inject(step);
     switch (step.do) {
       case 'write':
-        return step.patient && !cluster.hasQuorum ? this.#keepWriting() : cluster.write();
+        return step.patient && !cluster.hasQuorum ? this.#keepWriting() : cluster.write(step.count);
       case 'read':
         return step.patient ? this.#readBesideStaleNode() : this.#read(cluster.liveness.patienceMs);
       case 'startWriters':
@@ -111,7 +122,7 @@ export class StoreSession implements Session<StoreStep> {
       case 'countSurvivors':
         return cluster.liveness.countSurvivors(cluster.nodes.running());
       case 'compact':
-        return this.#compact();
+        return step.ms === undefined ? this.#compact() : cluster.beginCompaction(step.ms);
       case 'deleteAll':
         return deleteAll(cluster);
       case 'addNode':
@@ -125,11 +136,9 @@ export class StoreSession implements Session<StoreStep> {
   }
 
   async heal(): Promise<void> {
-    const [cluster, isNew] = [this.#cluster, this.run.step < 0];
-    if (isNew) await cluster.liveness.ready();
+    const cluster = this.#cluster;
     await this.#rehearsal.finish();
     if (!cluster.isGivenUp) await cluster.heal();
-    if (isNew) await cluster.nodes.syncDisks(cluster.nodes.members);
     if (cluster.isWornOut || this.#measuring.mayHaveDiverged(this.driver)) this.run.isReusable = false;
   }
 
@@ -153,6 +162,7 @@ export class StoreSession implements Session<StoreStep> {
     if (this.run.step === 0 && step.do === 'stop') await cluster.countFullCopies(nodes);
     await cluster.prepareForFault();
     await this.#measuring.awaitFreshWrite();
+    if (this.run.isSimulated) await cluster.load.stir(cluster.liveness.refusalMs);
     await inject({ ...step, nodes }, cluster);
   }
 
@@ -211,7 +221,7 @@ export class StoreSession implements Session<StoreStep> {
     const { outages } = this.#cluster.nodes;
     const isAllowed =
       outages.all.length <= 1 && outages.all.every(({ effect }) => effect === 'stopped') && outages.links.length === 0;
-    if (!isAllowed || outlook(this.driver, outages) !== 'must') return;
+    if (!isAllowed || outlook(this.driver, outages) !== 'must' || !(await this.#cluster.awaitCompaction())) return;
     await this.#cluster.write();
     if (!this.run.isFailing)
       await this.run.retry(

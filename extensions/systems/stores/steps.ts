@@ -19,6 +19,7 @@ import { lackingFor } from '../scenarios/faultSelection.ts';
 import { asReplicated } from './driver/design.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
+import { withFewerRounds } from './faults/crashLoop.ts';
 import { faults } from './faults/index.ts';
 import { actionOf, faultCases } from './faults/steps.ts';
 import { placesOf } from './goals/goals.ts';
@@ -37,7 +38,10 @@ const node = matching(`^(leader|(follower|node)[1-9][0-9]{0,2}|${[...movingRoles
 const ownCases: Cases<OwnStep, 'do'> = {
   write: [
     'Writes until one write is acknowledged, and under a fault then reads. Without a quorum it tries each only briefly.',
-    { patient: optional('Without a quorum, keeps writing and waits for the answers.', flag) },
+    {
+      patient: optional('Without a quorum, keeps writing and waits for the answers.', flag),
+      count: optional('How many further writes the load then makes.', between(1, 200_000)),
+    },
   ],
   read: ['Reads as the application does.', { patient: optional('First waits for a stale node to answer.', flag) }],
   startWriters: ['Starts writers and readers, which go on at full speed until the scenario ends.', {}],
@@ -81,7 +85,15 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   countCopies: ['Looks for the acknowledged writes, but for the last one, on the running nodes.', {}],
   countSurvivors: ['Counts the acknowledged writes that would be gone if the stopped leader never came back.', {}],
-  compact: ['Lets the system discard its log, if it takes writes and at most one node is stopped.', {}],
+  compact: [
+    'Lets the system discard its log, if it takes writes and at most one node is stopped.',
+    {
+      ms: optional(
+        'Begins that under any fault, and goes on after this time. It may then fail.',
+        between(1, durations.outages.longestWaitMs),
+      ),
+    },
+  ],
   deleteAll: ['Deletes all data of a library between two compactions, and writes again. No further step is taken.', {}],
 };
 
@@ -123,7 +135,6 @@ const words = {
   addNode: 'add an empty node',
   countCopies: 'count the copies of the acknowledged writes',
   countSurvivors: 'count what is left without the stopped node',
-  compact: 'discard the old log',
   deleteAll: 'delete everything, and write again',
   stayIdle: 'start no writers',
   start: 'end the faults, and start what is stopped',
@@ -139,6 +150,7 @@ export function describeStep(step: StoreStep, nameOf = wordsFor): string {
   if ('nodes' in step) return actionOf(step).describe(step.nodes.map(nameOf).join(', '), step);
   switch (step.do) {
     case 'write':
+      if (step.count !== undefined) return `write ${step.count} times`;
       return step.patient ? 'write, and wait for the answer' : 'write';
     case 'read':
       return step.patient ? 'read once a stale node answers' : 'read';
@@ -146,6 +158,8 @@ export function describeStep(step: StoreStep, nameOf = wordsFor): string {
       return step.untilFailover ? `wait up to ${step.ms} ms for a failover` : `wait ${step.ms} ms`;
     case 'startTransactions':
       return `start transactions on ${step.contend ? 'the same rows' : 'rows of their own'}`;
+    case 'compact':
+      return step.ms === undefined ? 'discard the old log' : `begin a compaction, and go on after ${step.ms} ms`;
     case 'awaitCopy':
       return `wait for the copy to ${nameOf(step.node)}`;
     case 'replace':
@@ -170,7 +184,7 @@ const needs: Readonly<Record<string, readonly (keyof (Replicated & Sharded))[]>>
   awaitCopy: ['quorum'],
   countCopies: ['quorum'],
   countSurvivors: ['quorum'],
-  compact: ['quorum', 'compact'],
+  compact: ['compact'],
   deleteAll: ['deleteId'],
   crash: ['placement'],
   lose: ['placement', 'replace'],
@@ -193,15 +207,17 @@ export function lacking(step: StoreStep, driver: Store): readonly string[] {
   if (isRehearsalStep(step)) return lackingToRehearse(step, driver);
   const known = [...rolesOf(driver), ...placesOf(driver), ...movingRoles.keys()];
   const unknown = refsIn(step).filter((each) => !known.includes(each));
+  if ('amid' in step && driver.crashAmid === undefined) return [...unknown, 'a simulation (--simulate)'];
   if ('nodes' in step)
     return [...unknown, ...(actionOf(step).weight > 0 ? lackingFor(actionOf(step).fault, driver) : [])];
   const has = (member: string): unknown => (member === 'quorum' ? asReplicated(driver) : Reflect.get(driver, member));
   return [...unknown, ...(needs[step.do] ?? []).filter((member) => has(member) === undefined)];
 }
 
-/** The same fault on fewer nodes, or the same procedure with an earlier interruption. */
+/** The same fault in fewer rounds or on fewer nodes, or the same procedure with an earlier interruption. */
 export function simplerSteps(step: StoreStep): readonly StoreStep[] {
   if (isRehearsalStep(step)) return earlierMoments(step);
-  if (!('nodes' in step) || step.nodes.length === 1) return [];
-  return step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
+  if (!('nodes' in step)) return [];
+  const onFewer = step.nodes.map((_, nth) => ({ ...step, nodes: step.nodes.toSpliced(nth, 1) }));
+  return [...withFewerRounds(step), ...(step.nodes.length > 1 ? onFewer : [])];
 }

@@ -16,19 +16,20 @@ const verbs = new Map([
 ]);
 
 /**
- * By their ids, in the order in which they begin. No setting helps data that lies in no volume, so that must show before
- * any other loss. An operator asks for the next two. An empty disk can cost all data, and is never repeated. Then come
- * the short ones, so that a run with little time has met every fault. A store has those that its design and its faults
- * allow.
+ * By their ids, in the order in which they begin. What needs no fault comes first: ordinary use, and a reopening. No
+ * setting helps data that lies in no volume, so that must show before any other loss. An operator asks for the next two.
+ * An empty disk can cost all data, and is never repeated. Then come the short ones, so that a run with little time has
+ * met every fault. A store has those that its design and its faults allow.
  */
 export const tableScenarios: readonly string[] = [
+  'ordinary-use',
   'recreate-all',
+  'rolling-restart-all',
   'crash-leader',
   'lost-leader-machine',
   'crash-each',
   'empty-disk-at-once',
   'partition-minority-leader',
-  'rolling-restart-all',
   'freeze-leader',
   'power-all',
   'crash-all',

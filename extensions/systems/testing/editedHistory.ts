@@ -3,14 +3,14 @@
  * checkers notice. No line is added or removed, so events still cite each other.
  */
 
-import * as fc from 'fast-check';
 import { sample } from '../../../properties/fastCheck.ts';
+import { validated } from '../drivers/validate.ts';
 import type { Call, HistoryEvent } from '../history/events.ts';
 import { checkingFor } from '../runner/header.ts';
 import { Instance } from '../runner/instance.ts';
+import { SystemScenarios } from '../scenarios/arbitrary.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import type { StoreStep } from '../stores/goals/step.ts';
-import { swarm } from '../stores/swarm.ts';
 import { inFakeTime } from './fakeTime.ts';
 import { memoryCluster } from './memoryCluster.ts';
 import { withKeys } from './memoryKeys.ts';
@@ -37,6 +37,7 @@ const copyOf = ({ of, node }: Read): string => `${of} ${node}`;
 
 /** The history of one scenario. */
 export class EditedHistory {
+  private readonly events: readonly HistoryEvent[];
   /** The line at which the scenario begins. */
   readonly began: number;
   /** The lines of faults. */
@@ -44,7 +45,8 @@ export class EditedHistory {
   readonly #reads = new Map<HistoryEvent, Read>();
   readonly #writes: AnsweredWrite[] = [];
 
-  constructor(private readonly events: readonly HistoryEvent[]) {
+  constructor(events: readonly HistoryEvent[]) {
+    this.events = events;
     this.began = events.findIndex(({ type }) => type === 'scenario') + 1;
     this.faults = events.flatMap(({ type }, nth) => (type === 'fault' ? nth + 1 : []));
     const last = new Map<string, Read>();
@@ -140,7 +142,9 @@ const outage: readonly StoreStep[] = [
 /** Records a random scenario on a sound cluster with keys. */
 export function soundHistory(seed: number): Promise<EditedHistory> {
   const driver = withKeys(memoryCluster('fixed leader'));
-  const [drawn] = sample(fc.noBias(swarm(driver, 8)), { seed, numRuns: 1 });
+  const [drawn] = sample(new SystemScenarios(validated(driver).kind, driver, 8), { seed, numRuns: 1 });
+  // No read follows that step, so nothing could be planted after it.
+  const steps = drawn?.steps.filter((step) => step.do !== 'empty-fixed-leader') ?? [];
   return inFakeTime(async () => {
     const events: HistoryEvent[] = [];
     const system = await Instance.open(
@@ -149,7 +153,7 @@ export function soundHistory(seed: number): Promise<EditedHistory> {
     );
     const checked = propertiesOf(system.kind).flatMap(({ id }) => (id === 'SC-11' ? [] : id));
     await system.play(
-      { system: system.kind.name, steps: [...(drawn?.steps ?? []), ...outage] },
+      { system: system.kind.name, steps: [...steps, ...outage] },
       { checked, slack: 1, isOver: () => false, onEvent: (event) => events.push(event) },
     );
     await system.close();

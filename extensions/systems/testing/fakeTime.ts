@@ -6,10 +6,13 @@ import os from 'node:os';
 import { setTimeout as realSleep, setImmediate as turn } from 'node:timers/promises';
 
 class Timer {
-  constructor(
-    readonly atMs: number,
-    readonly fire: () => void,
-  ) {}
+  readonly atMs: number;
+  readonly fire: () => void;
+
+  constructor(atMs: number, fire: () => void) {
+    this.atMs = atMs;
+    this.fire = fire;
+  }
 
   /** A simulated timer never keeps the process alive. */
   unref(): this {

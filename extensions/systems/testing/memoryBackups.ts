@@ -57,6 +57,7 @@ const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** A snapshot is its data, and a manifest that is uploaded last and deleted first. */
 class MemoryJob {
+  private readonly has: (trait: Trait) => boolean;
   readonly denials = new Denials();
   readonly keep: number;
   readonly #parts: readonly string[];
@@ -69,7 +70,8 @@ class MemoryJob {
   #listings = 0;
   #is = { dead: false, killed: false, running: false, beside: false, paged: false, unrepaired: false };
 
-  constructor(private readonly has: (trait: Trait) => boolean) {
+  constructor(has: (trait: Trait) => boolean) {
+    this.has = has;
     this.keep = has('keeps three') ? 3 : 1;
     this.#runs = has('starts at ten') ? 9 : 0;
     const length = has('one object') ? 0 : has('many objects') ? 21 : 1;

@@ -74,6 +74,7 @@ export const pause = (ms: number): Promise<void> => new Promise((resolve) => set
 export const never = (): Promise<never> => new Promise(() => {});
 
 class MemoryCluster {
+  readonly has: (trait: ClusterFlaw | Freedom) => boolean;
   readonly members: readonly Member[];
   readonly quorum: number;
   links: readonly Link[] = [];
@@ -84,7 +85,8 @@ class MemoryCluster {
   #hasLostMajority = false;
   #replicatesFromMs = 0;
 
-  constructor(readonly has: (trait: ClusterFlaw | Freedom) => boolean) {
+  constructor(has: (trait: ClusterFlaw | Freedom) => boolean) {
+    this.has = has;
     this.members = [...(has('five nodes') ? 'abcde' : 'abc')].map((name) => ({
       ...{ name, state: 'running', ids: [], term: 0, fullCopies: 0 },
       ...{ hasJoined: false, needsFullCopy: false, isStuck: false, believesToLead: false },

@@ -37,6 +37,8 @@ export interface Filters {
   raisesPending(task: Task, hinted: boolean): boolean;
   /** The original priority of a waiting task that a hint has given another one. */
   originAfterHint(original: Priority, hinted: Priority): Priority;
+  /** The writes that a read finds in a copy which holds these. */
+  loadsRead(held: readonly string[]): readonly string[];
   /** The state once a statement has shown something. */
   afterShow(state: State): State;
 }
@@ -58,5 +60,6 @@ export const referenceFilters: Cited<Filters> = {
   replicationNumOf: cited(['R01', 'R03'], (partition) => partition),
   raisesPending: cited(['R21'], (_task, hinted) => hinted),
   originAfterHint: cited(['R21'], (_original, hinted) => hinted),
+  loadsRead: cited(['R02'], (held) => held),
   afterShow: cited(['R15', 'R16', 'R17', 'R18', 'R19', 'R20'], (state) => state),
 };

@@ -1,3 +1,4 @@
+import { designOf } from '../../../model/design.ts';
 import type { Story } from '../../../model/history/story.ts';
 import { memoized, memoizedLatest } from '../../../model/util/memo.ts';
 import type { SharedDataView } from '../../../model/views/sharedData.ts';
@@ -102,13 +103,18 @@ export function isNewer(step: SharedDataStep, one: ClusterSnapshotJobRow, other:
   return compareAges(step, one, other) > 0;
 }
 
-/** Whether a newer job has made a snapshot by the end of the step. */
+/** Whether as many newer jobs have made a snapshot, by the end of the step, as the design keeps. */
 export function isReplaced(step: SharedDataStep, row: ClusterSnapshotJobRow): boolean {
-  const newest = newestMade(step);
-  return newest !== undefined && newest !== row && isNewer(step, newest, row);
+  const oldest = oldestKept(step);
+  return oldest !== undefined && oldest !== row && isNewer(step, oldest, row);
 }
 
-const newestMade = memoizedLatest((step: SharedDataStep) => inOrder(step, step.after.jobs).findLast(hasFinished));
+/** A restore brings back the rows of older snapshots, whose folders may have been deleted since. So only the newest is sure after one. */
+const oldestKept = memoizedLatest((step: SharedDataStep) => {
+  const isRestored = step.story.generation > 0 || step.command.do === 'restore';
+  const made = inOrder(step, step.after.jobs).filter(hasFinished);
+  return made.at(isRestored ? -1 : -designOf(step.profile).keep);
+});
 
 /**
  * Whether the snapshot of a job must be kept after the step. Its state alone does not tell: the documentation lets a job stay

@@ -20,12 +20,12 @@ export function recordedAdapter(adapter: AsyncAdapter, write: Write): AsyncAdapt
   let runs = 0;
   const recorded = (system: AsyncAdapter, place: { readonly spare?: number }): AsyncAdapter => ({
     ...system,
-    open: async (topology, commands, batch) => {
+    open: async (topology, commands, batch, seed) => {
       runs += 1;
       const run = runs;
       write({ run, topology, ...place });
       const broken = (broke: Broken): void => write({ broke, run });
-      const session = await noting(broken, () => system.open(topology, commands, batch));
+      const session = await noting(broken, () => system.open(topology, commands, batch, seed));
       // A stepped system has no statements recorded, and tracking the context would slow each of its promises.
       const sending = system.stepping === undefined ? sendingAs(run, session) : session;
       return recordedSession(session, sending, run, write);

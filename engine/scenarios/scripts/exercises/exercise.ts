@@ -1,4 +1,5 @@
 import { createTable, during, heal, query, readReplica, times } from '../../../../model/commands/script.ts';
+import type { Departures } from '../../../../model/design.ts';
 import { plainCluster, plainDisk } from '../../../../model/plainCluster.ts';
 import type { BackendSpec, Command, CreateTable, Medium } from '../../../../model/scenario.ts';
 import type { SharedDataSpec } from '../../../../model/snapshot/commands.ts';
@@ -16,6 +17,10 @@ export interface Exercise {
   readonly backends: readonly BackendSpec[];
   readonly sharedData?: SharedDataSpec;
   readonly commands: readonly Command[];
+  /** The write quorums that its title names. A design that lacks one of them does without the exercise. */
+  readonly writeQuorums?: readonly string[];
+  /** The design that it was written for, so that its commands are not fitted to that. */
+  readonly design?: Departures | undefined;
 }
 
 /** Short scripts by their ids, each with its clauses. */

@@ -30,7 +30,7 @@ export function quorumExercises(random: Random): readonly Exercise[] {
               .toLowerCase()
               .replace('enough', 'some'),
             title: `a load under ${writeQuorum} while ${count} of ${all.length} replicas ${failure.replaceAll('-', ' ')}`,
-            ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13', 'R14'], backends },
+            ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13', 'R14'], backends, writeQuorums: [writeQuorum] },
             commands: [
               ...[create(all.length, { writeQuorum }), load(1), ...failing(all.slice(-count))],
               ...[load(2), ...queries(all.length), ...recovery([]), load(3), query],
@@ -55,7 +55,7 @@ export function countingExercises(): readonly Exercise[] {
         return {
           id: `quorum-${writeQuorum}-of-${replicas}-that-${fault}`.toLowerCase(),
           title: `loads under ${writeQuorum} while ${replicas} replicas ${fault.replaceAll('-', ' ')}, one after the other`,
-          ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13'], backends },
+          ...{ suite: 'replication', clauses: ['R03', 'R05', 'R13'], backends, writeQuorums: [writeQuorum] },
           commands: [create(replicas, { writeQuorum }), load(1), ...losses],
         };
       }),
@@ -76,7 +76,7 @@ export function alterExercises(): readonly Exercise[] {
         (to): Exercise => ({
           id: `quorum-${from}-becomes-${to}`.toLowerCase(),
           title: `the write quorum is changed from ${from} to ${to}, and then the leader changes`,
-          ...{ suite: 'operations', clauses: ['R03', 'R04', 'R22'], backends: backendsOf(3) },
+          ...{ suite: 'operations', clauses: ['R03', 'R04', 'R22'], backends: backendsOf(3), writeQuorums: [from, to] },
           commands: [
             ...[create(3, { writeQuorum: from }), { do: 'alterWriteQuorum', table, writeQuorum: to } as const],
             ...[...failingLoads(1), changeLeader, ...failingLoads(3)],

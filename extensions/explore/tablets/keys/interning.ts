@@ -26,7 +26,9 @@ const backends = list(
 const copy = whole<Model.Copy>({ rowsets: list(whole<Model.Rowset>({ loads: values })) });
 const writes = list(whole<Model.TabletWrite>({ written: values }));
 const end = optional(whole<Model.CloneEnd>({}));
-const tasks = list(whole<Model.Task>({ source: end, destination: end, copiedBytes: exact, stuckOn: compared }));
+const tasks = list(
+  whole<Model.Task>({ source: end, destination: end, held: end, copiedBytes: exact, stuckOn: compared }),
+);
 const slots = map(whole<Slot>({}));
 const backendLoad = whole<Load.BackendLoad>({ paths: list(whole<Load.PathLoad>({})) });
 const mediumLoad = optional(whole<Load.MediumLoad>({ averages: whole<LoadAverages>({}), backends: list(backendLoad) }));

@@ -124,6 +124,7 @@ const task = allBut<Model.Task>({
   tabletId: { omit: 'the ordinal identifies the tablet' },
   source: cloneEnd,
   destination: cloneEnd,
+  held: { omit: 'the scopes have the design of StarRocks' },
   replicaId: (id, out) => {
     exact(id < 0, out);
     if (id >= 0) replicaList([id], out);

@@ -71,6 +71,7 @@ interface Entered {
 
 /** Joins the two lines into which strace splits a call if another thread makes one meanwhile. */
 class TraceReader {
+  private readonly program: number;
   readonly calls: Call[] = [];
   readonly #entered = new Map<number, Entered>();
   readonly #counts = new Map<string, number>();
@@ -78,10 +79,8 @@ class TraceReader {
   /** Times never go back, so that sorting by them keeps the order of the lines. */
   #nowMs = 0;
 
-  constructor(
-    file: string,
-    private readonly program: number,
-  ) {
+  constructor(file: string, program: number) {
+    this.program = program;
     for (const line of linesOf(file)) this.#take(line);
     for (const [thread, entered] of this.#entered) this.#add(thread, entered, '?');
   }

@@ -38,6 +38,7 @@ const SYNC = /^f(data)?sync$/;
 const HARMLESS = /^(read|lseek|dup|fcntl|mmap|f?chdir|umask|f(data)?sync|[m]?sync|clone|v?fork)/;
 
 class Interpreter {
+  private readonly setting: Setting;
   readonly #log: OperationLog;
   readonly #syncs: Syncs;
   readonly #inDoubt = new Set<string>();
@@ -46,7 +47,8 @@ class Interpreter {
   #strayFailures = 0;
   #readsBootId = false;
 
-  constructor(private readonly setting: Setting) {
+  constructor(setting: Setting) {
+    this.setting = setting;
     this.#log = new OperationLog(setting);
     this.#syncs = new Syncs(this.#log, (call) => setting.snapshotAt?.(call));
   }

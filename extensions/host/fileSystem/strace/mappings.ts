@@ -11,6 +11,7 @@ type Write = Change & { readonly kind: 'write' };
 
 /** The files that a program may change through a mapping. */
 export class MappedFiles {
+  private readonly operations: readonly Operation[];
   /** By the inode of each such file: its latest copy, if it has one. */
   readonly #copies = new Map<number, Pages | undefined>();
   readonly #draft: Draft;
@@ -18,10 +19,8 @@ export class MappedFiles {
   #applied = 0;
 
   /** @param operations those of the trace so far. The list grows. */
-  constructor(
-    before: Image,
-    private readonly operations: readonly Operation[],
-  ) {
+  constructor(before: Image, operations: readonly Operation[]) {
+    this.operations = operations;
     this.#draft = new Draft(before);
   }
 

@@ -10,10 +10,13 @@ const chunk = Buffer.allocUnsafe(CHUNK);
 
 /** Each look reads only what has been added since the last. */
 export class SyncCounter {
+  private readonly file: string;
   #position = 0;
   #count = 0;
 
-  constructor(private readonly file: string) {}
+  constructor(file: string) {
+    this.file = file;
+  }
 
   /** The syncs so far. One whose name is split between two looks is missed. */
   count(): number {

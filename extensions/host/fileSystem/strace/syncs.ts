@@ -30,6 +30,8 @@ export interface Mappings {
 
 /** The syncs and mappings of one trace. */
 export class Syncs {
+  private readonly log: OperationLog;
+  private readonly snapshotAt: (call: Call) => Snapshot | undefined;
   readonly writebacks: Writeback[] = [];
   readonly #mappings: (Described & { readonly from: number; readonly to: number })[] = [];
   readonly #mappedFiles: MappedFiles;
@@ -38,10 +40,9 @@ export class Syncs {
   readonly #uncopied = new Map<number, number>();
   readonly #syncedUnseen = new Set<string>();
 
-  constructor(
-    private readonly log: OperationLog,
-    private readonly snapshotAt: (call: Call) => Snapshot | undefined,
-  ) {
+  constructor(log: OperationLog, snapshotAt: (call: Call) => Snapshot | undefined) {
+    this.log = log;
+    this.snapshotAt = snapshotAt;
     this.#mappedFiles = new MappedFiles(log.tree.inodes, log.operations);
   }
 

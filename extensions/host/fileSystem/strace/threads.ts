@@ -25,16 +25,18 @@ export interface Thread {
 
 /** The threads of a trace by their ids. */
 export class Threads {
+  private readonly directory: string;
+  private readonly isPartial: boolean;
   readonly #threads = new Map<number, Thread>();
 
   /**
    * @param directory where the recorded commands start.
    * @param isPartial the trace lacks the starts of threads, so all those of a program are taken to share their files.
    */
-  constructor(
-    private readonly directory: string,
-    private readonly isPartial = false,
-  ) {}
+  constructor(directory: string, isPartial = false) {
+    this.directory = directory;
+    this.isPartial = isPartial;
+  }
 
   of({ thread: own, place }: Call): Thread {
     const id = this.isPartial ? place.program : own;

@@ -19,6 +19,7 @@ export interface Location {
 
 /** Follows the changes of a folder, without its data. */
 export class Tree {
+  private readonly roots: readonly string[];
   /** The image before the run, to which the inodes that the run creates are added. */
   readonly inodes: Map<number, Inode>;
   readonly #entries = new Map<number, Map<string, number>>();
@@ -26,10 +27,8 @@ export class Tree {
   #next: number;
 
   /** @param roots the absolute paths by which programs know the folder. */
-  constructor(
-    before: Image,
-    private readonly roots: readonly string[],
-  ) {
+  constructor(before: Image, roots: readonly string[]) {
+    this.roots = roots;
     this.inodes = new Map(before);
     this.#next = [...before.keys()].reduce((highest, number) => Math.max(highest, number), ROOT) + 1;
   }

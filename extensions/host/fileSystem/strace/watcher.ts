@@ -35,6 +35,7 @@ function fileMappedAt(thread: string, address: bigint): string | undefined {
 
 /** Watches the trace of one program, from now until its file is removed. */
 export class Watcher {
+  private readonly folder: string | undefined;
   /** Whether a call of the program has failed as by a full or broken disk. */
   hasSeenFailure = false;
   readonly #handle: number;
@@ -48,10 +49,8 @@ export class Watcher {
   #hasSeenBegun = false;
 
   /** @param folder whose files are copied at their syncs, without symbolic links in its path. None are when absent. */
-  constructor(
-    file: string,
-    private readonly folder?: string,
-  ) {
+  constructor(file: string, folder?: string) {
+    this.folder = folder;
     this.#handle = openSync(file, 'r');
     this.#timer = setInterval(() => this.#poll(), durations.host.straceLogPollMs).unref();
   }

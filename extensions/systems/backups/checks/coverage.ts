@@ -16,13 +16,15 @@ import { Runs } from './runs.ts';
 export const coverage: Checker = (context) => new Coverage(context).follow;
 
 class Coverage {
+  private readonly context: CheckContext;
   readonly #runs: Runs;
   readonly #repository: Repository;
   /** The runs in a row whose uploads were denied. */
   #outage: number[] = [];
   #neighbour: number | undefined;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     [this.#runs, this.#repository] = [context.view(Runs), context.view(Repository)];
   }
 

@@ -64,6 +64,7 @@ function outcomes(runs: readonly Judged[]): string {
 
 /** Collects the runs of a scenario, and states them at its end. */
 class Facts {
+  private readonly context: CheckContext;
   readonly #runs: Runs;
   readonly #repository: Repository;
   #judged: Judged[] = [];
@@ -79,7 +80,8 @@ class Facts {
   /** Whether the sweep of this scenario gives its fault to several runs in a row. */
   #isInRow = false;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#runs = context.view(Runs);
     this.#repository = context.view(Repository);
   }

@@ -108,6 +108,7 @@ interface SuspectedLoss {
 
 /** Turns violations into findings. */
 export class BackupFindings implements View {
+  private readonly context: CheckContext;
   readonly #runs: Runs;
   readonly #repository: Repository;
   /** Whether the job has deleted a backup without harm, in a run that has met no fault. */
@@ -116,7 +117,8 @@ export class BackupFindings implements View {
   #line = 0;
   #suspected: SuspectedLoss | undefined;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#runs = context.view(Runs);
     this.#repository = context.view(Repository);
   }
@@ -130,7 +132,8 @@ export class BackupFindings implements View {
     const { latest } = this.#runs;
     this.#line = line;
     if (event.type === 'scenario') this.#suspected = undefined;
-    const isNextListing = observed.listing.in(event)?.isAtRest && latest.line !== this.#suspected?.run;
+    // A next run that has met a fault too may not have come to repair anything.
+    const isNextListing = observed.listing.in(event)?.isAtRest && latest.line !== this.#suspected?.run && !latest.hit;
     if (this.#suspected?.outcome === 'open' && (isNextListing || event.type === 'ended')) this.#decide(this.#suspected);
     this.#isAtListing = observed.listing.in(event) !== undefined;
     if (this.#isAtListing && !latest.disturbance && !latest.wasDenied && this.#repository.hasJustExpired)
@@ -149,11 +152,13 @@ export class BackupFindings implements View {
     const lines = [...(blamed ? [blamed.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
     const advice = this.#advice(violation, cause);
     const steps = this.#stepsFor(cause);
-    const told = [blamed?.text, violation.message, this.#runs.pauses].filter(Boolean).join('; ');
+    const told = [blamed?.text, violation.message, this.#runs.times, this.#runs.pauses].filter(Boolean).join('; ');
     const message = advice === undefined ? told : `${told} (${advice})`;
     const plain = { ...violation, message, advice, lines, precedence: this.#runs.precedence, ...(steps && { steps }) };
     // Causes are told from what a restore gives, which the kit knows only where it owns the source.
-    const found = context.header.methods.includes('renewSource') ? this.#withCause(plain, cause) : plain;
+    const found = context.header.methods.includes('renewSource')
+      ? this.#withCause(plain, cause)
+      : this.#ofDriver(plain);
     this.#suspected ??= this.#suspicionOf(violation);
     if (this.#suspected === undefined) this.#report(found, point);
     else {
@@ -205,6 +210,12 @@ export class BackupFindings implements View {
     return steps ?? (cause === 'varied' && scenario.length === 1 ? scenario : undefined);
   }
 
+  /** Without causes, only a loss that has had no fault can be weighed. A late listing may be the machine's doing. */
+  #ofDriver(violation: Violation): Violation {
+    const isLoss = ['SN-2', 'SN-25'].includes(violation.property) && !violation.isLate;
+    return isLoss && !this.#runs.hasHadFault ? { ...violation, harshness: harshnesses.none } : violation;
+  }
+
   #withCause(violation: Violation, cause: Cause | undefined): Violation {
     const { property, kind, precedence = 0 } = violation;
     const harm = this.#harmOf(violation, cause);
@@ -219,7 +230,7 @@ export class BackupFindings implements View {
       ...violation,
       kind: `${harm ?? kind}, ${causes[cause][0]}`,
       precedence: rank + precedence,
-      ...(harm !== undefined && harm !== 'a partial backup is listed' && { harshness: harshnessOf(cause) }),
+      ...(harm !== undefined && harm !== 'a partial backup is listed' && { harshness: harshnessOf(cause, this.#runs) }),
       cause: { name: cause, gravity, explainedBy },
     };
   }
@@ -320,8 +331,9 @@ function isOfData(cause: Cause | undefined): boolean {
   return cause === 'incomplete' || dataTraits.some((trait) => trait === cause);
 }
 
-function harshnessOf(cause: Cause): number {
-  if (cause === 'calm' || isOfData(cause)) return harshnesses.none;
+/** A harm that looks as if it needed no fault may still follow from one that came earlier in its scenario. */
+function harshnessOf(cause: Cause, { hasHadFault }: Runs): number {
+  if (!hasHadFault && (cause === 'calm' || cause === 'varied' || isOfData(cause))) return harshnesses.none;
   return cause === 'power' ? harshnesses.power : harshnesses.other;
 }
 

@@ -27,6 +27,15 @@ test('so does a new backup that restores only after the next run', async () => {
   expect(failures).toMatchObject([{ property: 'SP-3', kind: expect.stringMatching(/^a restore needs a repair/) }]);
 });
 
+test('a next run that is killed too does not decide that they are lost', async () => {
+  const open = () => ({
+    ...memoryBackups('controlled', 'never deletes', 'refuses restores after a kill'),
+    keepsAll: true,
+  });
+  const { findings } = await check(open, { scenarios: ['2 runs in a row, kill'], shrinkExecutions: 0 });
+  expect(findings.map(({ failure }) => failure.kind)).toEqual([expect.stringMatching(/^a restore needs a repair/)]);
+});
+
 test('a backup that stays partial needs more than a repair', async () => {
   const { failures } = await afterKills(['keeps three', 'lists what a kill has left']);
   expect(failures.map(({ kind }) => kind)).not.toContainEqual(expect.stringContaining('repair'));

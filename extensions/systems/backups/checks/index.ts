@@ -9,6 +9,7 @@ import type { BackupStep } from '../steps.ts';
 import { costs } from './costs.ts';
 import { coverage } from './coverage.ts';
 import { facts } from './facts.ts';
+import { pairs } from './pairs.ts';
 import { cleanUp, progress } from './progress.ts';
 import { ownership, readability, restores, safety, success } from './safety.ts';
 
@@ -65,5 +66,6 @@ export const checks: readonly Check<Backups, BackupStep>[] = [
     exemption,
   },
   { properties: [], checker: () => facts },
+  { properties: [], checker: () => pairs },
   nightsLost,
 ];

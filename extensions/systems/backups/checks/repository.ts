@@ -35,6 +35,7 @@ function withoutCopies(all: readonly ComparedSnapshot[], repeated?: ReadonlySet<
 
 /** The listings of the store, and what retention demands of the last. */
 export class Repository implements View {
+  private readonly context: CheckContext;
   /** That of the last listing. */
   line = 0;
   /** The line of the last listing that had a new snapshot. */
@@ -64,7 +65,8 @@ export class Repository implements View {
   /** The days of the latest runs in a row that have added no snapshot. */
   readonly #failedDays = new Set<number>();
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     const { driver } = context.header;
     const counts = ['keepAtMost', 'keepDays', 'keepDaily', 'keepWeekly', 'keepMonthly'].flatMap((name) =>
       driver[name] === undefined ? [] : [[name, Number(driver[name])]],

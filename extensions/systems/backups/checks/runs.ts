@@ -64,11 +64,17 @@ const causesInFolder: Readonly<Record<RequestFault, string>> = {
   kill: 'killed before',
 };
 
+/** The steps that only let days pass. */
+const CALM = ['nights', 'nightsAround', 'calendar', 'backup'];
+
+const setsTimes = (step: Step): step is BackupStep & { do: 'setTimes' } => step.do === 'setTimes';
+
 /** A message tells the latest pauses. The timeline has all. */
 const MOST_PAUSES = 4;
 
 /** The runs of the job and the faults that they have met, by which a violation is explained. */
 export class Runs implements View {
+  private readonly context: CheckContext;
   count = 0;
   latest: JobRun = { line: 0, days: 0, requests: [], starts: 0 };
   /** What the store denies now. */
@@ -85,10 +91,15 @@ export class Runs implements View {
   readonly traits = new Set<DataTrait | 'other'>();
   /** Whether the job has met a fault that it does not promise to survive. Nothing after that is judged. */
   isExcused = false;
+  /** Whether this scenario has had any fault so far, even one that the job has not noticed. */
+  hasHadFault = false;
   #next: Partial<ReturnType<typeof observed.point.in>>;
   /** The steps that do what a sweep did last. */
   #steps: readonly BackupStep[] | undefined;
-  #isNightly = false;
+  /** The step that sets the times of a scenario of `nights`, if any. Undefined in other scenarios. */
+  #beforeNights: readonly BackupStep[] | undefined;
+  /** When the run before the latest has begun, if that varies. */
+  #beforeAt: string | undefined;
   /** Whether this scenario only lets days pass. The calendar has some runs that fail among them. */
   isCalm = false;
   #denial = '';
@@ -97,7 +108,9 @@ export class Runs implements View {
   /** Each for the runs in a row before which the kit has let the same number of days pass. */
   readonly #pauses: { readonly days: number; readonly first: number; last: number }[] = [];
 
-  constructor(private readonly context: CheckContext) {}
+  constructor(context: CheckContext) {
+    this.context = context;
+  }
 
   /** How many days have passed, if the kit owns the clock. */
   get today(): number {
@@ -111,11 +124,15 @@ export class Runs implements View {
   }
 
   readonly follow: Follower = (event, line, call) => {
+    this.hasHadFault ||= event.type === 'fault';
     if (event.type === 'scenario') {
       this.cause = this.point = this.#next = this.#steps = undefined;
       this.scenario = event.steps;
-      this.#isNightly = event.steps.length === 1 && event.steps[0]?.do === 'nights';
-      this.isCalm = event.steps.every((step) => ['nights', 'calendar', 'backup'].includes(step.do) || isOrdinary(step));
+      this.hasHadFault = false;
+      const others = event.steps.filter((step) => !setsTimes(step));
+      this.#beforeNights =
+        others.length === 1 && others[0]?.do === 'nights' ? event.steps.filter(setsTimes) : undefined;
+      this.isCalm = others.every((step) => CALM.includes(step.do) || isOrdinary(step));
     } else if (event.type === 'fault') this.#deny(event);
     else if (event.type === 'call' && event.method === 'changeData') this.hasVariedData = true;
     else if (event.type === 'call' && event.method === 'backup') this.latest.starts += 1;
@@ -125,7 +142,7 @@ export class Runs implements View {
 
   /** The steps that stand for this scenario in a finding, if it has tried many things in turn. */
   get steps(): readonly BackupStep[] | undefined {
-    return this.#isNightly ? [{ do: 'nights', until: this.count }] : this.#steps;
+    return this.#beforeNights ? [...this.#beforeNights, { do: 'nights', until: this.count }] : this.#steps;
   }
 
   /** The times without a run that the kit has inserted, in words; empty if the job has run each night. */
@@ -138,6 +155,13 @@ export class Runs implements View {
       );
     const more = this.#pauses.length > MOST_PAUSES ? ', and others earlier' : '';
     return told.length === 0 ? '' : `the kit inserted pauses of ${told.join(', ')}${more}`;
+  }
+
+  /** When the last runs have begun, in words; empty unless the scenario varies that. */
+  get times(): string {
+    const { at } = this.latest;
+    if (at === undefined) return '';
+    return this.#beforeAt ? `the last runs began at ${this.#beforeAt} and ${at}` : `the last run began at ${at}`;
   }
 
   /**
@@ -159,6 +183,7 @@ export class Runs implements View {
     const restore = observed.restore.in(event);
     const steps = observed.standsFor.in(event);
     this.#next = observed.point.in(event) ?? (steps ? { steps } : this.#next);
+    this.hasHadFault ||= begun?.disturbance !== undefined || Boolean(observed.neighbour.in(event)?.length);
     if (begun) this.#begin(begun, line);
     if (request) this.#request(request, line);
     if (crash) this.#crash(crash, line);
@@ -181,6 +206,7 @@ export class Runs implements View {
     const hasRecovered = !this.latest.disturbance && !this.latest.wasDenied && this.latest.success !== undefined;
     if (this.isCalm && hasRecovered) this.cause = undefined;
     this.#before = this.latest.line;
+    this.#beforeAt = this.latest.at;
     this.latest = { ...begun, line, requests: [], starts: 0 };
     // Before the first run there is no backup that could age.
     if (isRun && begun.days > 1 && begun.version !== undefined && this.count > 1) this.#pause(begun.days);

@@ -3,13 +3,26 @@
  * days in between, so that the job dates and expires its backups as if it ran each night.
  */
 
+import { type RunTimes, startOfRun, type Zone } from '../times.ts';
+
 export const DAY_MS = 86_400_000;
 
 /** Moves `date`, $NOW and the times of objects. A program that asks the operating system needs libfaketime to follow. */
 export class JobClock {
+  readonly isMoved: boolean;
+  readonly horizonDays: number;
+  readonly library: string | undefined;
   /** How many days have passed. They are counted even if the clock is not moved. */
   day = 0;
   offsetMs = 0;
+  /** What the job finds in $TZ. */
+  zone: Zone | 'UTC' = 'UTC';
+  /** How much older the latest `advance` has made all that was written before it, beyond the real time that has passed. */
+  agedMs = 0;
+  #startMs = 0;
+  /** The times of day of the next runs, if they vary. */
+  #times: readonly string[] = [];
+  #hasOwnZone = false;
   /** The last time that so many days passed that every backup was due to expire. */
   #gap = { atMs: 0, offsetMs: 0 };
   /** The year ends within the first nights, which shows dates that are sorted wrongly. */
@@ -19,11 +32,10 @@ export class JobClock {
    * @param horizonDays the age after which no backup has to stay; 0 if backups do not expire by age.
    * @param library the path of libfaketime, if the job runs under it.
    */
-  constructor(
-    readonly isMoved: boolean,
-    readonly horizonDays: number,
-    readonly library?: string,
-  ) {
+  constructor(isMoved: boolean, horizonDays: number, library?: string) {
+    this.isMoved = isMoved;
+    this.horizonDays = horizonDays;
+    this.library = library;
     this.advance(0);
   }
 
@@ -52,11 +64,40 @@ export class JobClock {
     return ['env', ...variables, 'env'];
   }
 
-  /** Each night begins a few seconds later than the last, so that the time of day differs too. */
+  /** The local time at which the latest run has begun, if those times vary. */
+  get beganAt(): string | undefined {
+    if (this.#times.length === 0) return undefined;
+    const local = Temporal.Instant.fromEpochMilliseconds(this.#startMs).toZonedDateTimeISO(this.zone);
+    return `${local.toPlainDate()} ${local.toPlainTime()} ${this.zone}`;
+  }
+
+  /** A machine does not move between zones, so the first one stays. */
+  setTimes({ times, zone }: RunTimes, hasOwnZone: boolean): void {
+    this.#times = times;
+    this.#hasOwnZone = hasOwnZone;
+    if (zone !== undefined && this.zone === 'UTC' && !hasOwnZone) this.zone = zone;
+  }
+
+  /**
+   * Each run gets a date of its own, since that is the version by which the checks tell backups apart. Until `setTimes`,
+   * each night begins a few seconds later than the last, as stored fixtures expect.
+   */
   advance(days: number): void {
     this.day += days;
+    this.agedMs = days * DAY_MS + 1000;
     if (!this.isMoved) return;
-    this.offsetMs = 1000 * Math.round((this.#firstMs + this.day * (DAY_MS + 5000) - Date.now()) / 1000);
+    const [time, ...later] = this.#times;
+    const before = this.offsetMs;
+    this.#startMs =
+      time === undefined
+        ? this.#firstMs + this.day * (DAY_MS + 5000)
+        : startOfRun(this.firstDay + this.day, time, this.#hasOwnZone ? 'unknown' : this.zone, this.#startMs);
+    // A run at midnight must not begin a moment before it.
+    this.offsetMs = 1000 * Math.ceil((this.#startMs - Date.now()) / 1000);
+    if (time !== undefined) {
+      this.#times = [...later, time];
+      this.agedMs = this.offsetMs - before;
+    }
     if (days > Math.max(1, this.horizonDays)) this.#gap = { atMs: this.nowMs, offsetMs: this.offsetMs };
   }
 

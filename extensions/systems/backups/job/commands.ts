@@ -23,6 +23,11 @@ export interface Siblings {
 
 /** One for each open job. */
 export class JobCommands {
+  private readonly loaded: LoadedJob;
+  private readonly shell: JobShell;
+  private readonly place: Workplace;
+  private readonly store: JobStore;
+  private readonly siblings: Siblings;
   /** How many backups were begun. */
   runs = 0;
   /** Whether the names of the first backup have come from the real clock. */
@@ -33,13 +38,13 @@ export class JobCommands {
   #bytesElsewhere: number | undefined;
   #listFailure: string | undefined;
 
-  constructor(
-    private readonly loaded: LoadedJob,
-    private readonly shell: JobShell,
-    private readonly place: Workplace,
-    private readonly store: JobStore,
-    private readonly siblings: Siblings,
-  ) {}
+  constructor(loaded: LoadedJob, shell: JobShell, place: Workplace, store: JobStore, siblings: Siblings) {
+    this.loaded = loaded;
+    this.shell = shell;
+    this.place = place;
+    this.store = store;
+    this.siblings = siblings;
+  }
 
   /** @throws JobError if a command fails before the job has worked once. `checkListing` judges a `list` or `restore` that does. */
   async run(name: CommandName, more: Variables = {}, words: readonly string[] = []): Promise<string> {

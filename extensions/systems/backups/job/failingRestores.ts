@@ -22,15 +22,18 @@ type Operation = Omit<JobRequest, 'serve'>;
 
 /** One for each open job. */
 export class FailingRestores {
+  private readonly its: Surroundings;
+  private readonly listings: Listings;
+  private readonly hasGate: boolean;
   #interceptor: Interceptor | undefined;
   #gate: CallGate | undefined;
 
   /** @param hasGate whether the machine lets the kit hold file operations. Otherwise only requests can fail. */
-  constructor(
-    private readonly its: Surroundings,
-    private readonly listings: Listings,
-    private readonly hasGate: boolean,
-  ) {}
+  constructor(its: Surroundings, listings: Listings, hasGate: boolean) {
+    this.its = its;
+    this.listings = listings;
+    this.hasGate = hasGate;
+  }
 
   readonly restore = async (id: string, interceptor: Interceptor): Promise<TriedRestore> => {
     const { place, store } = this.its;

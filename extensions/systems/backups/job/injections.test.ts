@@ -139,8 +139,9 @@ async function verdictOf({ keys, scenario }: Mutant, replace?: Replacement): Pro
 
 test('the injection of every fault is removed by a mutant of the kit', () => {
   // Retries are refused by the same code as a single request, and only within the sweep of that.
+  // Varied times have no scenario of their own, and `../times.test.ts` shows that they catch their flaw.
   const spared = faultNames.filter((name) => !mutants.some(({ fault }) => fault === name));
-  expect(spared).toEqual(['refuse-retries']);
+  expect(spared).toEqual(['refuse-retries', 'varied-times']);
 });
 
 describe.runIf((await allowsFence()) && !(await straceObstacle()))('a sound job', { tags: 'long' }, () => {

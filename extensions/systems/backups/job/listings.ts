@@ -20,6 +20,10 @@ const linesOf = (output: string): readonly string[] =>
 
 /** Runs `list`, `restore` and `leftovers`, but only as far as the store has changed. */
 export class Listings {
+  private readonly commands: JobCommands;
+  private readonly source: JobSource;
+  private readonly store: JobStore;
+  private readonly place: Workplace;
   /** What the commands of the latest listing have deleted from the store. */
   deleted: readonly string[] = [];
   readonly #restores = new Restores((id) => this.#restore(id));
@@ -29,12 +33,12 @@ export class Listings {
   /** What the latest restore has read in the store, even if it has failed. */
   #read: readonly string[] = [];
 
-  constructor(
-    private readonly commands: JobCommands,
-    private readonly source: JobSource,
-    private readonly store: JobStore,
-    private readonly place: Workplace,
-  ) {}
+  constructor(commands: JobCommands, source: JobSource, store: JobStore, place: Workplace) {
+    this.commands = commands;
+    this.source = source;
+    this.store = store;
+    this.place = place;
+  }
 
   /** A listing that is overdue is joined: a second one would empty its destination. */
   readonly list = (): Promise<readonly ComparedSnapshot[]> => {

@@ -30,6 +30,7 @@ export interface Surroundings {
 
 /** The driver's `renewSource` and `backup`. */
 export class Nights {
+  private readonly its: Surroundings;
   /** The first program that libfaketime cannot reach, of those whose starts were intercepted. */
   bypassing: string | undefined;
   #underWay = 0;
@@ -38,7 +39,8 @@ export class Nights {
   #ofPrograms: Interceptor | undefined;
   #programsGate: CallGate | undefined;
 
-  constructor(private readonly its: Surroundings) {
+  constructor(its: Surroundings) {
+    this.its = its;
     its.store.onRequest = () => {
       this.#lastRequestMs = Date.now();
     };

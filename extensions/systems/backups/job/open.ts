@@ -28,6 +28,7 @@ import { hasDatabase, type JobFile, jobFile, type LoadedJob } from './file.ts';
 import { Listings } from './listings.ts';
 import { loseMachine } from './lostMachine.ts';
 import { Nights } from './nights.ts';
+import { hasOwnZone } from './ownZone.ts';
 import { JobShell } from './shell.ts';
 import { DatabaseSource } from './sources/database.ts';
 import { FileSource } from './sources/files.ts';
@@ -103,7 +104,15 @@ async function open(
   const shell = new JobShell(loaded, processes, place, clock);
   const noGate = await shell.gateObstacle();
   const ofMachine = await limitsOfMachine(loaded, place, shell, noGate);
-  const without = { ...(whyUnmoved && { clock: whyUnmoved }), ...ofMachine, ...limitsOfFile(job) };
+  const variables = Object.entries(job.env ?? {}).map(([name, value]) => `${name}=${value}`);
+  const texts = [...commandsOf(job), ...variables, ...Object.values(job.paths ?? {})].flatMap((each) => each ?? []);
+  const isZoned = hasOwnZone(texts, loaded.folder);
+  const without = {
+    ...(whyUnmoved && { clock: whyUnmoved }),
+    ...(isZoned && { hours: 'the job sets a time zone of its own' }),
+    ...ofMachine,
+    ...limitsOfFile(job),
+  };
   const store = await (job.store === 'folder'
     ? FolderStore.start(place, clock)
     : BucketStore.start(job, place, processes, clock));
@@ -129,6 +138,7 @@ async function open(
       'failed-restore',
       'lost-machine',
       'varied-data',
+      'varied-times',
     ],
     judgesFirstRun: true,
     ...(whyUnmoved &&
@@ -143,6 +153,7 @@ async function open(
     restoreThrough: new FailingRestores(surroundings, listings, noGate === undefined).restore,
     loseMachine: () => loseMachine(job, surroundings, listings),
     firstDay: clock.firstDay,
+    ...(!whyUnmoved && { setTimes: (times) => clock.setTimes(times, isZoned), beganAt: () => clock.beganAt }),
     renewSource: nights.renewSource,
     backup: nights.backup,
     list: listings.list,

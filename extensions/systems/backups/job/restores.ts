@@ -17,11 +17,14 @@ const REPEAT_EVERY = 8;
 
 /** Restores the snapshots of each listing. A good restore is not repeated while nothing that it has read has changed. */
 export class Restores {
+  private readonly restore: (id: string) => Promise<Restored>;
   /** The one that has waited longest comes first. */
   readonly #good = new Map<string, Restored>();
   #growths = 0;
 
-  constructor(private readonly restore: (id: string) => Promise<Restored>) {}
+  constructor(restore: (id: string) => Promise<Restored>) {
+    this.restore = restore;
+  }
 
   /** Takes the keys or files that have changed. */
   notice(changed: readonly string[]): void {

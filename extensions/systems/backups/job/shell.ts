@@ -27,22 +27,24 @@ const SHELL = existsSync('/bin/bash') ? '/bin/bash' : '/bin/sh';
 
 /** One for each open job. */
 export class JobShell {
+  private readonly loaded: LoadedJob;
+  private readonly processes: Processes;
+  private readonly place: Workplace;
+  private readonly clock: JobClock;
   /** The words that make a command obey the permissions of files. */
   readonly wordsToObeyPermissions: readonly string[];
   #variables: Variables;
   readonly #errors = new Map<string, string>();
 
-  constructor(
-    private readonly loaded: LoadedJob,
-    private readonly processes: Processes,
-    private readonly place: Workplace,
-    private readonly clock: JobClock,
-  ) {
+  constructor(loaded: LoadedJob, processes: Processes, place: Workplace, clock: JobClock) {
+    this.loaded = loaded;
+    this.processes = processes;
+    this.place = place;
+    this.clock = clock;
     this.wordsToObeyPermissions = place.enter.length > 0 || process.getuid?.() === 0 ? WITHOUT_READING_ALL : [];
     this.#variables = {
       HOME: place.home,
       TMPDIR: place.tmp,
-      TZ: 'UTC',
       PWD: place.cwd,
       USER: 'backup',
       PATH: process.env.PATH,
@@ -132,10 +134,10 @@ export class JobShell {
   }
 
   #environment(more: Variables): Variables {
-    const { nowMs, offsetMs, library } = this.clock;
+    const { nowMs, offsetMs, library, zone } = this.clock;
     // Under libfaketime, the scripts that stand in for `date` and others have no offset to add.
     const time = { NOW: `${Math.floor(nowMs / 1000)}`, TABLETPROOF_OFFSET: `${library ? 0 : offsetMs / 1000}` };
-    const all = new Map(Object.entries<string | undefined>({ ...this.#variables, ...time, ...more }));
+    const all = new Map(Object.entries<string | undefined>({ TZ: zone, ...this.#variables, ...time, ...more }));
     for (const [name, value] of Object.entries(this.loaded.job.env ?? {}))
       all.set(
         name,

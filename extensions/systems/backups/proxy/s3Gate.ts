@@ -27,6 +27,7 @@ type Handled = Pick<Served, 'changed'> & { readonly reply: PlainReply };
 
 /** An HTTP server that its owner lets listen. */
 export class S3Gate {
+  private readonly upstream: Upstream;
   // An idle connection that is closed under a request would be a fault that no scenario asked for.
   readonly server = createServer({ keepAliveTimeout: 0 }, (request, response) =>
     this.#serve(request, response).catch(() => response.destroy()),
@@ -40,7 +41,8 @@ export class S3Gate {
   };
   #interceptor: Interceptor | undefined;
 
-  constructor(private readonly upstream: Upstream) {
+  constructor(upstream: Upstream) {
+    this.upstream = upstream;
     Scope.adopt(this);
   }
 

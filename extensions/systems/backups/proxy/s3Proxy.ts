@@ -38,15 +38,17 @@ export async function s3Proxy(store: string, { spare }: S3ProxyOptions = {}): Pr
 }
 
 class ProxiedStore implements Upstream {
+  private readonly store: string;
+  private readonly spare: RegExp | undefined;
   /** The spared objects in the store, each with its upload. */
   readonly #spared = new Map<string, S3Message>();
   /** The folders in which the job has deleted a spared object. Other spared objects, such as a configuration, are no locks. */
   readonly #lockFolders = new Set<string>();
 
-  constructor(
-    private readonly store: string,
-    private readonly spare: RegExp | undefined,
-  ) {}
+  constructor(store: string, spare: RegExp | undefined) {
+    this.store = store;
+    this.spare = spare;
+  }
 
   spares(key: string): boolean {
     return this.spare !== undefined && key.search(this.spare) >= 0;

@@ -78,14 +78,16 @@ const say = (text: string): string => line('say', text);
 const stateIs = (text: string): string => `state="${text}"`;
 
 class ScriptWriter {
+  private readonly site: TrialSite;
+  private readonly invocation: Invocation;
+  private readonly plan: MigrationPlan;
   readonly variables: ScriptVariables;
   readonly further: ReadonlyMap<string, string>;
 
-  constructor(
-    private readonly site: TrialSite,
-    private readonly invocation: Invocation,
-    private readonly plan: MigrationPlan,
-  ) {
+  constructor(site: TrialSite, invocation: Invocation, plan: MigrationPlan) {
+    this.site = site;
+    this.invocation = invocation;
+    this.plan = plan;
     this.variables = new ScriptVariables(site.cluster);
     const further = [...furtherFilesOf(site, plan.proposals.flatMap(nodesOf))];
     this.further = new Map(further.filter(([path]) => !invocation.files.includes(path)));

@@ -65,6 +65,9 @@ const valuesOf = (options: readonly string[], name: string): readonly string[] =
 
 /** A shell beside one copy of a deployment. */
 export class ConfinedShell {
+  private readonly workspace: Workspace;
+  private readonly searched: Blueprint;
+  private readonly guard: Guard;
   readonly #programs: string;
   readonly #env: NodeJS.ProcessEnv;
 
@@ -72,12 +75,10 @@ export class ConfinedShell {
    * @param searched the blueprint of the search, which knows the data folders.
    * @param variables what the user would export.
    */
-  constructor(
-    private readonly workspace: Workspace,
-    private readonly searched: Blueprint,
-    private readonly guard: Guard,
-    variables: Readonly<Record<string, string>>,
-  ) {
+  constructor(workspace: Workspace, searched: Blueprint, guard: Guard, variables: Readonly<Record<string, string>>) {
+    this.workspace = workspace;
+    this.searched = searched;
+    this.guard = guard;
     this.#programs = join(workspace.scratch, 'bin');
     mkdirSync(this.#programs);
     for (const name of PROGRAMS) writeFileSync(join(this.#programs, name), STAND_IN, { mode: 0o755 });

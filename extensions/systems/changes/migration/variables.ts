@@ -9,9 +9,12 @@ import type { DeclaredCluster } from '../../compose/file/cluster.ts';
 import { interpolated, lookUpIn, replaceVariables } from '../../compose/file/interpolation.ts';
 
 export class ScriptVariables {
+  private readonly cluster: DeclaredCluster;
   readonly #all = new Map<string, { readonly need: string; readonly value: string }>();
 
-  constructor(private readonly cluster: DeclaredCluster) {}
+  constructor(cluster: DeclaredCluster) {
+    this.cluster = cluster;
+  }
 
   /** Those of the rehearsal, by their names. */
   get values(): Readonly<Record<string, string>> {

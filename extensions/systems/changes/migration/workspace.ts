@@ -17,6 +17,7 @@ export const CHOOSING_OPTIONS = {
 } as const;
 
 export class Workspace {
+  readonly invocation: Invocation;
   /** For whatever else a rehearsal must write. */
   readonly scratch: string;
   /** What stands for the folder of the deployment. */
@@ -26,11 +27,8 @@ export class Workspace {
    * @param parent whoever owns this folder removes the workspace with it.
    * @param texts those of the invocation's files.
    */
-  constructor(
-    parent: string,
-    readonly invocation: Invocation,
-    texts: readonly string[],
-  ) {
+  constructor(parent: string, invocation: Invocation, texts: readonly string[]) {
+    this.invocation = invocation;
     this.scratch = mkdtempSync(join(parent, 'rehearsal-'));
     // The whole path is repeated, so that one which leads upwards stays within the workspace.
     this.folder = join(this.scratch, 'root', invocation.folder);

@@ -23,9 +23,11 @@ export interface Advice {
 }
 
 export class ShellOperator {
+  readonly deployment: UsersDeployment;
   readonly folder = join(tempFolder(), 'store');
 
-  constructor(readonly deployment: UsersDeployment) {
+  constructor(deployment: UsersDeployment) {
+    this.deployment = deployment;
     this.writeFiles();
     onTestFinished(async () => void (await this.attempt('compose down --volumes --timeout 0')));
   }

@@ -33,6 +33,7 @@ judge() {
   fi
   tr '\0' '?' <"$work/read" | LC_ALL=C awk -v has_values="$value_bytes" '
     function note(sort, id) { if (++count[sort] <= 50) ids[sort] = ids[sort] " " substr(id, 1, 40) }
+    function is_allowed(id, value) { return id in allowed && index(allowed[id], " " value " ") }
     function tell(sort, text) { if (count[sort]) print sort ": " count[sort] " " text ":" ids[sort] (count[sort] > 50 ? " ..." : "") }
     { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, ""); id = $0; sub(/[ \t|].*/, "", id); value = $0; sub(/^[^ \t|]*[ \t|]*/, "", value) }
     $0 == "" { next }
@@ -42,11 +43,11 @@ judge() {
     part == "keys" { allowed[id] = " " value " " }
     part == "read" {
       held[id] = value
-      if (id !~ /^[wk][0-9]+$/ || id in invented || (has_values > 0 && id in written && written[id] != value)) note("garbled", id)
+      if (id !~ /^[wk][0-9]+$/ || (id in invented && !is_allowed(id, value)) || (has_values > 0 && id in written && written[id] != value)) note("garbled", id)
     }
     END {
       for (nth = 1; nth <= all; nth++) if (!(acknowledged[nth] in held)) note("lost", acknowledged[nth])
-      for (id in allowed) if (!index(allowed[id], " " (id in held ? held[id] : "-") " ")) note("stale", id)
+      for (id in allowed) if (!is_allowed(id, id in held ? held[id] : "-")) note("stale", id)
       tell("garbled", "lines of the read are not as they were written")
       tell("lost", "of " all " acknowledged ids are missing")
       tell("stale", "keys are not as their last acknowledged overwrite or deletion left them")

@@ -156,7 +156,9 @@ export async function addProof(destination: string, library: Library, state: Fai
   const finding = [state.crash, `allowed by ${state.rule}`, ''];
   const needs = needsOf(library.file, library.folder);
   const common = [...commonSettings(library, needs.variables), '', partOfScript('common.sh')];
-  const ofRealDisk = realDiskSettings(state);
+  // The script runs one command at a time, and so compacts only while nothing is written.
+  const isBeside = library.file.onlineCompaction !== undefined && state.search === 'compaction';
+  const ofRealDisk = isBeside ? undefined : realDiskSettings(state);
   // A library has no server that this script could start.
   rmSync(at('start.sh'));
   copyPrograms(at('program'), library.folder, needs);

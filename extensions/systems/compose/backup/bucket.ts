@@ -23,10 +23,12 @@ import type { Stored } from './volumes.ts';
 
 /** A store in which each bucket exists, whatever the job calls it. */
 class AnyBucket extends JobBucket {
+  private readonly store: BucketAccess;
   readonly #created = new Map<string, Promise<unknown>>();
 
-  constructor(private readonly store: BucketAccess) {
+  constructor(store: BucketAccess) {
     super(store, new JobClock(false, 0), false);
+    this.store = store;
   }
 
   override async forward(message: S3Message) {
@@ -45,14 +47,16 @@ class AnyBucket extends JobBucket {
 
 /** The bucket of one copy. It ends with the scope. */
 export class KitBucket {
+  private readonly gate: S3Gate;
+  private readonly folder: string;
   /** The objects by their keys. */
   readonly contents = new Map<string, Stored>();
   #uploads = 0;
 
-  private constructor(
-    private readonly gate: S3Gate,
-    private readonly folder: string,
-  ) {}
+  private constructor(gate: S3Gate, folder: string) {
+    this.gate = gate;
+    this.folder = folder;
+  }
 
   static async start(): Promise<KitBucket> {
     const upstream = new AnyBucket(await startStore({}, new Processes()));

@@ -39,16 +39,18 @@ export const lastWordsOf = (output: string): string => lastLines(stripVTControlC
 
 /** The commands of one copy. */
 export class BackupCommands {
+  private readonly stack: Pick<Stack, 'launch' | 'containerOf'>;
+  private readonly layout: BackupLayout;
   /** How many days have passed. */
   day = 0;
   /** How many days `date` is ahead beyond those. */
   readonly daysAhead = daysToStart();
   #diverting: Promise<void> | undefined;
 
-  constructor(
-    private readonly stack: Pick<Stack, 'launch' | 'containerOf'>,
-    private readonly layout: BackupLayout,
-  ) {}
+  constructor(stack: Pick<Stack, 'launch' | 'containerOf'>, layout: BackupLayout) {
+    this.stack = stack;
+    this.layout = layout;
+  }
 
   /** Runs a command to its end. One that the block lacks does nothing. */
   async attempt(name: BackupCommandName, variables: Readonly<Record<string, string>> = {}): Promise<CommandEnd> {

@@ -35,17 +35,22 @@ export interface RestoreDisks {
 
 /** The one node of a copy, and the kit's connection to it. */
 export class DatabaseNode {
+  private readonly stack: Stack;
+  private readonly layout: BackupLayout;
+  private readonly roles: WriteRoles;
+  private readonly disks: RestoreDisks;
+  private readonly deadlineMs: number;
   #client: Client | undefined;
   #operations: Operations | undefined;
   #isSetAside = false;
 
-  constructor(
-    private readonly stack: Stack,
-    private readonly layout: BackupLayout,
-    private readonly roles: WriteRoles,
-    private readonly disks: RestoreDisks,
-    private readonly deadlineMs: number,
-  ) {}
+  constructor(stack: Stack, layout: BackupLayout, roles: WriteRoles, disks: RestoreDisks, deadlineMs: number) {
+    this.stack = stack;
+    this.layout = layout;
+    this.roles = roles;
+    this.disks = disks;
+    this.deadlineMs = deadlineMs;
+  }
 
   /** Keeps the files of the new server, which has no data yet. To initialise it for each restore would take far longer. */
   async keepEmptyState(): Promise<void> {

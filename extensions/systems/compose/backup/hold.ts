@@ -50,12 +50,16 @@ export type Reading = 'answers' | 'files';
 
 /** The hold of one copy. */
 export class Hold {
+  private readonly stack: Stack;
+  private readonly layout: BackupLayout;
+  private readonly data: Disks;
+
   /** @param data the disks of the database. */
-  constructor(
-    private readonly stack: Stack,
-    private readonly layout: BackupLayout,
-    private readonly data: Disks,
-  ) {}
+  constructor(stack: Stack, layout: BackupLayout, data: Disks) {
+    this.stack = stack;
+    this.layout = layout;
+    this.data = data;
+  }
 
   /** Prepares to hold the next run. */
   async arm(): Promise<void> {

@@ -34,6 +34,7 @@ const ownFiles = (id: string, contents: Contents): readonly string[] =>
 
 /** The listings of one copy. */
 export class ComposeListings {
+  private readonly parts: Parts;
   /** Whether a run was seen to read the data of the database. */
   hasJobRead = false;
   /** Whether the latest run has met a fault. */
@@ -53,7 +54,9 @@ export class ComposeListings {
   #hasWorked = false;
   #underWay: Promise<readonly ComparedSnapshot[]> | undefined;
 
-  constructor(private readonly parts: Parts) {}
+  constructor(parts: Parts) {
+    this.parts = parts;
+  }
 
   /** Notes the store before a run. */
   async begin(): Promise<void> {

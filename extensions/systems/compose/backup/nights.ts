@@ -18,6 +18,8 @@ const OF_THE_NETWORK = /resol|lookup|network|connect|timed? ?out|remote|upload/i
 
 /** The runs of one copy's job. */
 export class ComposeNights {
+  private readonly parts: Parts;
+  private readonly listings: ComposeListings;
   /** Whether the fault of the database has taken effect in the latest run. */
   hasFaultStruck = false;
   readonly #hold: Hold;
@@ -27,10 +29,9 @@ export class ComposeNights {
   /** How many rounds of writes the load has made. */
   #rounds = 0;
 
-  constructor(
-    private readonly parts: Parts,
-    private readonly listings: ComposeListings,
-  ) {
+  constructor(parts: Parts, listings: ComposeListings) {
+    this.parts = parts;
+    this.listings = listings;
     this.#hold = new Hold(parts.stack, parts.layout, parts.volumes.data);
   }
 

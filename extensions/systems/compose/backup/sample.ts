@@ -23,10 +23,13 @@ interface Change {
 
 /** What a database holds. */
 class Contents {
-  constructor(
-    readonly ids: ReadonlySet<string>,
-    readonly rows: readonly ReadonlySet<string>[],
-  ) {}
+  readonly ids: ReadonlySet<string>;
+  readonly rows: readonly ReadonlySet<string>[];
+
+  constructor(ids: ReadonlySet<string>, rows: readonly ReadonlySet<string>[]) {
+    this.ids = ids;
+    this.rows = rows;
+  }
 
   static async of(operations: Operations): Promise<Contents> {
     const rows = (await operations.readRows?.()) ?? {};

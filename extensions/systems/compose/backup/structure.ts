@@ -84,13 +84,12 @@ const byProtocol = new Map<string, Design>([
 
 /** The structure of the database of one copy. A store of plain keys has none. */
 export class Structure {
+  private readonly server: QueriedServer;
   readonly #design: Design | undefined;
   #wanted: readonly Item[] = [];
 
-  constructor(
-    protocol: string,
-    private readonly server: QueriedServer,
-  ) {
+  constructor(protocol: string, server: QueriedServer) {
+    this.server = server;
     this.#design = byProtocol.get(protocol);
   }
 

@@ -65,6 +65,8 @@ const ownersOf = (disks: readonly Disk[]): readonly string[] => [...new Set(disk
 
 /** The disks of one copy. */
 export class Volumes {
+  private readonly stack: Stack;
+  private readonly layout: BackupLayout;
   /** Those that hold the data of the database. */
   readonly data: Disks;
   /** Those, and all that would be lost with them. */
@@ -77,10 +79,9 @@ export class Volumes {
   /** Those on which the first backup has left most of its bytes. Faults hit only these. */
   #used: readonly Disk[] = [];
 
-  constructor(
-    private readonly stack: Stack,
-    private readonly layout: BackupLayout,
-  ) {
+  constructor(stack: Stack, layout: BackupLayout) {
+    this.stack = stack;
+    this.layout = layout;
     const { cluster, node, backup } = layout;
     const { disks } = stack.blueprint.storage;
     const ofNode = disks.filter((disk) => disk.node === node);

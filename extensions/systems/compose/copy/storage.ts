@@ -94,6 +94,10 @@ interface Places {
 
 /** The mounts of a cluster's copy. */
 export class Storage {
+  private readonly cluster: DeclaredCluster;
+  private readonly images: ImageVolumes;
+  private readonly facts: ImageFacts;
+  readonly places: Places;
   readonly disks: Disk[] = [];
   /** The files of the host that are copied. A mount of the type `file` has the index of one as its source. */
   readonly files: string[];
@@ -104,11 +108,15 @@ export class Storage {
   readonly #disksBySource = new Map<string, Disk[]>();
 
   constructor(
-    private readonly cluster: DeclaredCluster,
-    private readonly images: ImageVolumes,
-    private readonly facts: ImageFacts,
-    readonly places: Places = { disks: new Map(), volumes: new Map(), files: [] },
+    cluster: DeclaredCluster,
+    images: ImageVolumes,
+    facts: ImageFacts,
+    places: Places = { disks: new Map(), volumes: new Map(), files: [] },
   ) {
+    this.cluster = cluster;
+    this.images = images;
+    this.facts = facts;
+    this.places = places;
     this.files = places.files;
     this.#volumes = places.volumes;
     for (const node of cluster.nodes) this.#guarded(node, '', () => this.#addDisks(node));

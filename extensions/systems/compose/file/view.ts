@@ -12,14 +12,17 @@ export const imageName = (image: string): string => basename(image.replace(/@.*/
 
 /** A service, whose files are read only once and only when they are needed. */
 export class CachedServiceView implements ServiceView {
+  private readonly project: Project;
+  readonly name: string;
+  readonly service: Service;
   #built: ReadonlyMap<string, string> | undefined;
   #texts: readonly string[] | undefined;
 
-  constructor(
-    private readonly project: Project,
-    readonly name: string,
-    readonly service: Service,
-  ) {}
+  constructor(project: Project, name: string, service: Service) {
+    this.project = project;
+    this.name = name;
+    this.service = service;
+  }
 
   /** The other services of its file. */
   get others(): readonly CachedServiceView[] {

@@ -15,15 +15,16 @@ interface Call {
 
 /** Calls to a program as JSON lines. Several may be under way, and be answered in any order. */
 export class Connection {
+  private readonly child: ChildProcess;
+  private readonly redact: (text: string) => string;
   readonly #calls = new Map<unknown, Call>();
   #lastId = 0;
   #errorOutput = '';
   #failure: string | undefined;
 
-  constructor(
-    private readonly child: ChildProcess,
-    private readonly redact: (text: string) => string = (text) => text,
-  ) {
+  constructor(child: ChildProcess, redact: (text: string) => string = (text) => text) {
+    this.child = child;
+    this.redact = redact;
     const reader = createLineReader();
     child.stdout?.setEncoding('utf8').on('data', (chunk: string) => {
       if (this.#failure !== undefined) return;

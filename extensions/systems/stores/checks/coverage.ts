@@ -31,15 +31,16 @@ function fresh(began: number) {
 }
 
 class Coverage {
+  private readonly driver: Store;
+  private readonly context: CheckContext;
   #now = fresh(0);
   readonly #data: Data;
   readonly #outages: Outages;
   readonly #membership: Membership;
 
-  constructor(
-    private readonly driver: Store,
-    private readonly context: CheckContext,
-  ) {
+  constructor(driver: Store, context: CheckContext) {
+    this.driver = driver;
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#membership = context.view(Membership);

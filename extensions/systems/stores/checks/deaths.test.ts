@@ -26,6 +26,11 @@ const only = (scenario: string) => ({ scenarios: [scenario], shrinkExecutions: 0
 test.each([
   ['start', ON_PURPOSE, 'crash-leader'],
   ['freeze', BUG, 'freeze-leader'],
+  ['freeze', 'ended with exit code 2: panic: runtime error: index out of range [3]', 'freeze-leader'],
+  ['freeze', "ended with exit code 101: thread 'main' panicked at src/raft.rs:7:9", 'freeze-leader'],
+  ['freeze', 'ended with exit code 1: java.lang.NullPointerException', 'freeze-leader'],
+  ['freeze', 'ended with exit code 1: TypeError: Cannot read properties of undefined', 'freeze-leader'],
+  ['freeze', 'was ended by SIGBUS', 'freeze-leader'],
 ] as const)('a node that dies after %s is a finding, with its last words', async (method, words, scenario) => {
   const result = await check(endingAfter(method, words), only(scenario));
   expect([result.verdict, withVerdict('fail', result)]).toEqual(['violates', ['EX-2']]);

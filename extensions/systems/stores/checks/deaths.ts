@@ -27,21 +27,34 @@ const stepsThatEndServers = new Set([
   'lose',
 ]);
 
+/** These faults of a node give it no reason to stop. */
+const harmless = new Set(['crash', 'slow-disk']);
+
 /** The last words of a server that has not chosen to stop. */
-const DEFECT = /\bBUG\b|\b[Aa]ssert|SIGSEGV|Segmentation fault|Traceback \(most recent|\bNode\.js v\d/;
+const DEFECTS = [
+  /\bBUG\b|\b[Aa]ssert/,
+  // SIGABRT is not among them, since Galera stops with it on purpose.
+  /\bSIG(SEGV|BUS|ILL|FPE)\b|Segmentation fault/,
+  // The runtimes of Go, Rust, Python, Node.js and Java print these.
+  /\bruntime error: |\bfatal error: (concurrent map|all goroutines|stack overflow|sync: )|\bpanicked at /,
+  /Traceback \(most recent|\bNode\.js v\d|\b(Type|Reference|Range|Key|Index|Attribute|Name)Error\b/,
+  /(NullPointer|OutOfBounds|ClassCast|ConcurrentModification)Exception|StackOverflowError/,
+];
 
 /** The nodes that have had a reason to stop since the cluster last came to rest. */
 class Excuses {
+  private readonly driver: Store;
+  private readonly outages: Outages;
   readonly #ofDisk = new Set<string>();
   readonly #ofQuorum = new Set<string>();
   /** A damaged file may first be read much later. */
   readonly #damaged = new Set<string>();
   #isEndingServers = false;
 
-  constructor(
-    private readonly driver: Store,
-    private readonly outages: Outages,
-  ) {}
+  constructor(driver: Store, outages: Outages) {
+    this.driver = driver;
+    this.outages = outages;
+  }
 
   follow(event: HistoryEvent): void {
     const { driver, outages } = this;
@@ -54,14 +67,14 @@ class Excuses {
       const { fault, nodes, links, effect } = event;
       const isolated = effect === 'frozen' ? nodes : (links ?? []).flat();
       for (const node of outlook(driver, outages) === 'must' ? isolated : outages.members) this.#ofQuorum.add(node);
-      if (fault === 'crash' || isolated.length > 0) return;
+      if (harmless.has(fault) || links !== undefined || isolated.length > 0) return;
       for (const node of nodes) (effect === 'damaged' ? this.#damaged : this.#ofDisk).add(node);
     }
   }
 
   covers(node: string, lastWords: string): boolean {
     if (this.#isEndingServers || this.#ofDisk.has(node) || this.#damaged.has(node)) return true;
-    return this.#ofQuorum.has(node) && !DEFECT.test(lastWords);
+    return this.#ofQuorum.has(node) && !DEFECTS.some((words) => words.test(lastWords));
   }
 }
 

@@ -13,6 +13,7 @@ import { type Dataset, nameOf, type Readout, someOf, type Write } from '../state
 import type { Fetch } from '../state/fetches.ts';
 import { hasCopiedEmptyDisk, isBeyondAnyBudget, isWithinBudget, type Loss, Losses, unheldIn } from '../state/losses.ts';
 import { Outages } from '../state/outages.ts';
+import { extentByCount } from '../state/saved.ts';
 
 const property = 'DU-1';
 
@@ -73,15 +74,26 @@ function lossIn(data: Data, causes: Losses, since: number, nodes: number, step: 
     return { ...loss, kind: 'data in no volume', harshness: harshnesses.none, message };
   }
   // A node that still has the data shows that it is out of reach, and not deleted.
-  if (kind === loss.kind && remains === '' && causes.of(all).some(({ isDeletionOfAll }) => isDeletionOfAll)) {
+  const extent = remains === '' ? causes.of(all)[0]?.extent : 'some';
+  if (kind === loss.kind && extent === 'all saved') {
     const message = `all data is gone, including writes that had outlived a restart of all nodes; ${loss.message}`;
-    return { ...loss, isDeletionOfAll: true, message };
+    return { ...loss, extent, message };
   }
-  return { ...loss, kind, message: loss.message + remains + pagingHint(first.set.copy()) };
+  return {
+    ...loss,
+    kind,
+    extent: extent === 'all saved' ? 'all' : extent,
+    message: loss.message + remains + pagingHint(first.set.copy()),
+  };
 }
 
 /** Adds the further writes whose values are absent, unreadable or wrong. */
-function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], data: Data, step: number) {
+function withLostValues(
+  loss: Violation | undefined,
+  failing: readonly Fetch[],
+  data: Data,
+  step: number,
+): Violation | undefined {
   const known = new Set(loss?.lost);
   const fetches = failing.filter(({ write }) => !known.has(nameOf(write)));
   const [first] = fetches;
@@ -94,7 +106,8 @@ function withLostValues(loss: Violation | undefined, failing: readonly Fetch[], 
   const message = `${ofValues.message}; ${value} ${how}`;
   // A call that fails may only have timed out.
   const isOutage = fetches.every(({ state }) => state === 'unreadable');
-  if (loss === undefined) return { ...ofValues, message, ...(isOutage && { isOutage }) };
+  const extent = extentByCount(fetches.length, data.acknowledged - fetches.length);
+  if (loss === undefined) return { ...ofValues, message, extent, ...(isOutage && { isOutage }) };
   return {
     ...loss,
     message: `${loss.message}; besides, ${message}`,

@@ -9,6 +9,7 @@ import { durations } from '../../../host/durations.ts';
 import type { CheckContext, Checker, Follower } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent, Waited } from '../../history/events.ts';
 import { faults } from '../faults/index.ts';
+import { situations } from '../goals/situations.ts';
 import { Data } from '../state/data.ts';
 import type { Readout } from '../state/dataset.ts';
 import { Outages } from '../state/outages.ts';
@@ -62,6 +63,7 @@ function sentenceOf({ condition, began, hasLasted, writes, reads }: Period, endM
 }
 
 class Facts {
+  private readonly context: CheckContext;
   #period: Period | undefined;
   /** What the last check at rest has found, until a fault or the end of the scenario. */
   #atRest: { readonly text: string; readonly lines: readonly number[]; readonly writes: number } | undefined;
@@ -73,7 +75,8 @@ class Facts {
   readonly #data: Data;
   readonly #outages: Outages;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
   }
@@ -167,6 +170,7 @@ class Facts {
     if (this.#atRest === undefined) return;
     const { text, lines, writes } = this.#atRest;
     this.context.state(text, ...lines);
+    this.context.saw(situations.readBack, ...lines);
     this.context.readBack(Math.max(0, writes - this.#readBack));
     this.#readBack = Math.max(writes, this.#readBack);
   }

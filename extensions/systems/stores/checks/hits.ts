@@ -38,6 +38,7 @@ export function groupOf(count: number, size: number): Target | undefined {
 
 /** Follows which target each fault hits. */
 export class Hits implements View {
+  private readonly context: CheckContext;
   /** The faults that are still spreading over their nodes. */
   readonly #spreading = new Map<string, readonly string[]>();
   readonly #times = new Map<string, number>();
@@ -49,7 +50,8 @@ export class Hits implements View {
   readonly #membership: Membership;
   readonly #outages: Outages;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#membership = context.view(Membership);
     this.#outages = context.view(Outages);
   }

@@ -15,6 +15,7 @@ import { keptWrites } from './keptWrites.ts';
 import { monotonicReads } from './monotonicReads.ts';
 import { narration } from './narration.ts';
 import { ownWrites } from './ownWrites.ts';
+import { pairs } from './pairs.ts';
 import { catchUp } from './placement/catchUp.ts';
 import { contents } from './placement/contents.ts';
 import { moves, slots } from './placement/copies.ts';
@@ -29,7 +30,7 @@ import { service } from './service.ts';
 import { keptUpdates, wholeTransactions } from './transactions.ts';
 
 /** These judge nothing. They tell reports and goals what has happened. */
-const observers = [narration, proofs, hits, facts].map(
+const observers = [narration, proofs, hits, pairs, facts].map(
   (checker): StoreCheck => ({ properties: [], checker: () => checker }),
 );
 

@@ -16,8 +16,11 @@ function refused(writes: readonly Write[], line: number): Violation {
   return { property, kind: 'failed write read', message, lines: [writes[0]?.called ?? line, line] };
 }
 
-function invented({ node, invented, answered }: Readout): Violation {
-  const message = `${node ?? 'a read'} returned ${someOf([...invented])}, which nobody has written`;
+function invented({ node, invented, answered, dataset }: Readout): Violation {
+  const keys = [...invented].map(dataset.workload.keyOf);
+  const contended = keys.filter((key) => dataset.writesOf(key).some(({ isContended }) => isContended));
+  const overlap = contended.length > 0 ? `; writes of ${someOf(contended)} have overlapped` : '';
+  const message = `${node ?? 'a read'} returned ${someOf([...invented])}, which nobody has written${overlap}`;
   return { property, kind: 'invented data', message, lines: [answered] };
 }
 

@@ -138,7 +138,7 @@ function wholenessGoals(driver: Store): readonly StoreGoal[] {
 
 function updateGoals(driver: Store): readonly StoreGoal[] {
   if (driver.isolation === undefined) return [];
-  const goal = { properties: ['TX-2'], situation: situations.contended };
+  const goal = { properties: ['TX-2'], situation: situations.contended, needs: transactions.needs };
   const wait = hold(driver, durations.load.transactionsMs);
   const canFailOver = asReplicated(driver)?.fixedLeader === undefined && toleratedOutages(driver) > 0;
   const failover = scenario(
@@ -166,9 +166,15 @@ export const wholeTransactions: StoreCheck = {
 /** No committed update is lost. */
 export const keptUpdates: StoreCheck = {
   properties: [
-    { id: 'TX-2', subjects: [], title: 'no committed update is lost, at the named isolation level', isAboutLoss: true },
+    {
+      id: 'TX-2',
+      subjects: [],
+      title: 'no committed update is lost, at the named isolation level',
+      isAboutLoss: true,
+      declaredBy: 'isolation',
+    },
   ],
   needs: [...transactions.needs, 'isolation'],
   checker: allUpdates,
-  goals: (driver) => (transactions.needs.every((name) => driver[name]) ? updateGoals(driver) : []),
+  goals: updateGoals,
 };

@@ -22,6 +22,8 @@ const keptAnswer = (value: Answer) => ({ value });
 
 /** The client of one open store. */
 export class StoreClient {
+  private readonly store: Store;
+  private readonly run: Run;
   readonly data: Data;
   readonly values: ValueReader;
   /** Runs before an acknowledgement is recorded. It gets the line of the call. */
@@ -30,19 +32,19 @@ export class StoreClient {
   readonly #nodeValues = new Map<string, ValueReader>();
   readonly #lastRead = new Map<Readout, Listing>();
 
-  constructor(
-    private readonly store: Store,
-    private readonly run: Run,
-  ) {
+  constructor(store: Store, run: Run) {
+    this.store = store;
+    this.run = run;
     this.data = run.view(Data);
     this.values = new ValueReader(store, run, this.data);
   }
 
   /** Makes the next write. Gives undefined if the driver throws or takes longer than `ms`. */
   async write(ms?: number, set = this.data.ids, wish?: Wish): Promise<Answer | undefined> {
-    const next = this.#writes.get(set) ?? set.workload.writes(this.store);
+    const next = this.#writes.get(set) ?? set.workload.writes(this.store, 0, this.#seed());
     this.#writes.set(set, next);
-    const { method, args, send, onAnswer } = next(wish);
+    // What goes wrong before the first scenario is blamed on the driver, so no flaw of the store should show there.
+    const { method, args, send, onAnswer } = next(this.run.step < 0 ? 'plain' : wish);
     const sendChecked = async (): Promise<Answer> => {
       const [called, answer] = [this.run.line, await send()];
       if (answer === undefined || !answers.includes(answer))
@@ -74,6 +76,14 @@ export class StoreClient {
   /** Reads several copies at once, and says whether all have answered. */
   async readAll(copies: readonly Readout[], ms?: number): Promise<boolean> {
     return (await Promise.all(copies.map((copy) => this.read(ms, copy)))).every(Boolean);
+  }
+
+  /**
+   * A simulated system makes few writes, and `Math.random` follows the seed of its scenario. A real one makes many, and a
+   * replay of its scenario must draw the same again.
+   */
+  #seed(): number {
+    return this.run.isSimulated ? Math.floor(Math.random() * 2 ** 31) : 0;
   }
 
   #difference(copy: Readout, items: readonly string[]): Pick<Reply, 'added' | 'removed'> {

@@ -23,6 +23,7 @@ import { Rounds } from '../state/rounds.ts';
 import { LOAD_AFTER_FAULT } from '../state/stalls.ts';
 import { keys } from '../workloads/keys.ts';
 import { transactions } from '../workloads/transactions.ts';
+import { Bursts } from './bursts.ts';
 import { StoreClient } from './client.ts';
 import type { Liveness } from './liveness.ts';
 import { isWornOut, Load } from './load.ts';
@@ -32,6 +33,12 @@ import { Roles } from './roles.ts';
 
 /** How many writes the load makes before the next step, unless that takes too long. */
 const WRITES = { toWarmUp: 300, atLeast: 30, inAStep: 100, ofOldKeys: 4000, toWearOut: 5000 };
+
+/** In a simulation, where many short scenarios find more than a few long ones. */
+const SIMULATED_WRITES = { toWarmUp: 4, atLeast: 4, inAStep: 4, ofOldKeys: 40, toWearOut: 5000 };
+
+/** A long outage in a simulation has this share of the writes. */
+const SIMULATED_SHARE = 0.006;
 
 /** A library prints all its data on each of hundreds of crash states, and a new one costs nothing. */
 const WRITES_PER_LIBRARY = 500;
@@ -48,6 +55,9 @@ export interface EndedFault {
 
 /** One open store. `PlacementCluster` extends it for a store that shows where its replicas are. */
 export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driver> = Liveness<Driver>> {
+  protected readonly driver: Driver;
+  protected readonly run: Run;
+  private readonly faults: readonly EndedFault[];
   readonly nodes: Nodes;
   readonly client: StoreClient;
   readonly roles: Roles;
@@ -55,6 +65,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   readonly load: Load;
   /** Set by a step after which the store promises nothing. No further step or check follows. */
   isGivenUp = false;
+  readonly #writes: typeof WRITES;
   readonly #rounds: Rounds;
   readonly #probes: Probes;
   /** The node that has got an empty disk since the cluster last came to rest. */
@@ -65,22 +76,33 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   #mayBeRefilling = false;
   #wasAnyEmptied = false;
   #hasOutlasted = false;
+  #isUnwritten = false;
+  #compaction: Promise<void> | undefined;
+  /** A driver's compaction may change settings for its length, and not have put them back. */
+  #hasBrokenCompaction = false;
   /** Whether the faults and the load have been ended, so that only the check of the data is left of the healing. */
   #isRecovered = false;
 
   /** @param faults all of them, in the order of their list. */
   constructor(
-    protected readonly driver: Driver,
-    protected readonly run: Run,
-    private readonly faults: readonly EndedFault[],
+    driver: Driver,
+    run: Run,
+    faults: readonly EndedFault[],
     waits: new (driver: Driver, run: Run, client: StoreClient, roles: Roles) => Waiting,
   ) {
+    this.driver = driver;
+    this.run = run;
+    this.faults = faults;
     this.nodes = new Nodes(driver, run);
     this.client = new StoreClient(driver, run);
     this.roles = new Roles(driver, run, this.nodes);
     this.liveness = new waits(driver, run, this.client, this.roles);
     this.#rounds = run.view(Rounds);
-    this.load = new Load(this.client, run, () => (this.hasQuorum ? this.liveness.probeAfterMs : undefined));
+    this.#writes = run.isSimulated ? SIMULATED_WRITES : WRITES;
+    // Only a budget makes it worth timing the stalls of a simulated store.
+    const timesStalls = !run.isSimulated || driver.budget !== undefined;
+    const probeAfterMs = () => (timesStalls && this.hasQuorum ? this.liveness.probeAfterMs : undefined);
+    this.load = new Load(this.client, run, probeAfterMs, run.isSimulated ? new Bursts(run, driver) : undefined);
     this.#probes = new Probes(driver, this.nodes.outages, this.client, () =>
       durations.waits.faultProbeMs(this.liveness.patienceMs),
     );
@@ -95,7 +117,8 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
 
   /** Whether the next scenario is quicker on a new system, because this one has much data, other nodes, or would first need a long wait. */
   get isWornOut(): boolean {
-    return this.isGivenUp || this.hasMuchData || this.#mayBeRefilling || this.nodes.membership.hasChanged;
+    const hasChanged = this.nodes.membership.hasChanged || this.#hasBrokenCompaction;
+    return this.isGivenUp || this.hasMuchData || this.#mayBeRefilling || hasChanged;
   }
 
   get isLoaded(): boolean {
@@ -109,6 +132,51 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     return isWornOut(this.client) || (this.#hasOutlasted && acknowledged > WRITES.toWearOut);
   }
 
+  /**
+   * Waits until a new system answers reads on all its nodes, without any write. A driver may need a write to finish its
+   * setup, so this may be in vain.
+   */
+  async awaitSetup(): Promise<boolean> {
+    const { driver, run, client, nodes, roles } = this;
+    const ms = durations.waits.slowCallMs(run.settleMs);
+    const isUp = async (): Promise<boolean> =>
+      (await client.read(ms)) &&
+      (driver.readNode === undefined || (await this.readNodes(nodes.members, ms))) &&
+      (replicationOf(driver).leader === undefined || (await roles.leader(ms)) !== undefined);
+    this.#isUnwritten = await run.until(isUp, durations.waits.unpromisedMs(run.settleMs));
+    return this.#isUnwritten;
+  }
+
+  /** Makes up for the writes with which a new system is otherwise tried out before its first scenario. */
+  async makeFirstWrites(): Promise<void> {
+    if (!this.#isUnwritten) return;
+    this.#isUnwritten = false;
+    await this.liveness.serve();
+    await this.settle();
+    await this.liveness.ready();
+  }
+
+  /** Begins a compaction, and returns after `ms` at the latest. It may fail, since any fault may meet it. */
+  async beginCompaction(ms: number): Promise<void> {
+    const { driver, run } = this;
+    const compact = async (): Promise<void> => {
+      const request = { method: 'compact', kept: (value: unknown) => (value === false ? { value } : {}) };
+      const work = async () => (await driver.compact?.()) !== false;
+      const isDiscarded = await run.attempt(request, work, durations.calls.usualMs(run.settleMs));
+      this.#hasBrokenCompaction ||= isDiscarded === undefined;
+      this.#compaction = undefined;
+    };
+    // No driver need expect two at once, and one that has not answered may still be running.
+    if (!this.#hasBrokenCompaction) this.#compaction ??= compact().catch((error: unknown) => run.stop(error));
+    await run.within(ms, () => this.#compaction);
+  }
+
+  /** Waits for the compaction that `beginCompaction` has left running. Says whether a further one may begin. */
+  async awaitCompaction(): Promise<boolean> {
+    await this.#compaction;
+    return !this.#hasBrokenCompaction;
+  }
+
   /** Starts the load, and lets it come up to speed. */
   async startLoad(): Promise<void> {
     this.#isRecovered = false;
@@ -116,26 +184,29 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const wouldHideLoss = this.driver.readsEndWriter === true && this.#rounds.isPlanned;
     this.load.start(this.liveness.answerMs, !wouldHideLoss);
     if (!this.hasQuorum || !(await this.liveness.write())) return;
-    await this.load.advance(WRITES.atLeast, durations.load.firstWritesMs(this.run.settleMs));
+    await this.load.advance(this.#writes.atLeast, durations.load.firstWritesMs(this.run.settleMs));
     // A store with little data may never have flushed or rotated a file.
-    const lacking = WRITES.toWarmUp - this.client.data.acknowledged;
+    const lacking = this.#writes.toWarmUp - this.client.data.acknowledged;
     await this.load.advance(lacking, durations.load.warmUpMs(this.run.settleMs));
   }
 
   /** Gives a store that is still nearly empty the data of a load that has come up to speed. */
   async warmUp(): Promise<void> {
-    if (this.client.data.acknowledged < WRITES.atLeast) await this.startLoad();
+    if (this.client.data.acknowledged < this.#writes.atLeast) await this.startLoad();
   }
 
-  /** Lets clients write and read, as far as the faults in force allow. */
-  async write(): Promise<void> {
+  /**
+   * Lets clients write and read, as far as the faults in force allow.
+   * @param count how many writes the load is to make, if not the few of a usual step.
+   */
+  async write(count?: number): Promise<void> {
     const { liveness, nodes } = this;
     if (this.hasQuorum) {
       if (!(await liveness.write())) return liveness.readOnce(liveness.refusalMs);
       await this.#probes.expectCrashes();
       // A store without a quorum may have shards, and one write reaches only one of them.
       if (asReplicated(this.driver) === undefined && !this.load.isRunning) await liveness.batch(liveness.patienceMs);
-      await this.load.advance(WRITES.inAStep, liveness.refusalMs);
+      await this.load.advance(count ?? this.#writes.inAStep, count ? this.run.settleMs : liveness.refusalMs);
       if (!nodes.outages.isFaultless) await liveness.read();
     } else {
       await Promise.all([this.#writeWithoutQuorum(), liveness.readOnce(liveness.refusalMs)]);
@@ -155,7 +226,11 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     }
     const sets = client.data.sets.filter(({ workload }) => workload.restMs === undefined);
     this.#hasOutlasted = true;
-    await load.hurry(writes, durations.outages.writingMs(longOutageMs(driver)), sets);
+    await load.hurry(
+      run.isSimulated ? SIMULATED_SHARE * writes : writes,
+      durations.outages.writingMs(longOutageMs(driver)),
+      sets,
+    );
     await load.paced(() => run.until(() => run.isFailing, endMs - performance.now()));
   }
 
@@ -173,7 +248,12 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const set = this.client.data.setOf(keys) ?? this.client.data.ids;
     if (!this.hasQuorum) return;
     await this.startLoad();
-    await this.load.hurry(WRITES.ofOldKeys, durations.outages.oldKeysMs(longOutageMs(this.driver)), [set], 'new key');
+    await this.load.hurry(
+      this.#writes.ofOldKeys,
+      durations.outages.oldKeysMs(longOutageMs(this.driver)),
+      [set],
+      'new key',
+    );
   }
 
   /** Starts the load, with clients that make one transaction after the other. */
@@ -182,7 +262,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     if (set === undefined) return;
     await this.startLoad();
     this.load.addWriters(set, TRANSACTING, contend ? 'shared rows' : undefined);
-    await this.load.advance(WRITES.inAStep, this.liveness.patienceMs);
+    await this.load.advance(this.#writes.inAStep, this.liveness.patienceMs);
   }
 
   /**
@@ -233,6 +313,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
     const wasDisturbed = nodes.outages.disturbed.size > 0 || this.#emptied !== undefined;
     await this.endFaults();
     await liveness.serve();
+    await this.#compaction;
     if (wasDisturbed) this.#levelAtMs = performance.now() + run.settleMs;
     const needsRepair = driver.repair !== undefined && wasDisturbed && (!isLazy(driver) || this.#emptied !== undefined);
     const isMeasured = how !== undefined || run.isMeasuring;
@@ -274,6 +355,7 @@ export class Cluster<Driver extends Store = Store, Waiting extends Liveness<Driv
   /** Ends all faults, waits until the cluster is at rest, and has its data checked. The load then goes on. */
   async settle(): Promise<void> {
     if (this.nodes.outages.disturbed.size > 0) await this.comeToRest();
+    else if (this.#compaction !== undefined) await this.#compaction;
   }
 
   /** Lets an empty node join a cluster at rest, and waits until it has its data. */

@@ -7,13 +7,9 @@ import { durations } from '../../../host/durations.ts';
 import type { Answer } from '../driver/store.ts';
 import type { Cluster } from './cluster.ts';
 
-/** A library may refuse to compact, as when it has nothing to gain. That counts as its crash, and breaks no promise. */
-async function compact({ nodes }: Cluster): Promise<void> {
-  const { driver, run, members } = nodes;
-  const hasWorked = async () => driver.compact?.().then(() => true);
-  if (!driver.compact || (await run.attempt('compact', hasWorked, durations.calls.operatorMs(run.settleMs)))) return;
-  await nodes.stop(members);
-  await nodes.start(members);
+/** A library may refuse to compact, as when it has nothing to gain. That breaks no promise. */
+async function compact({ nodes: { driver, run } }: Cluster): Promise<void> {
+  if (driver.compact) await run.attempt('compact', () => driver.compact?.(), durations.calls.operatorMs(run.settleMs));
 }
 
 /** It ends at the first deletion that is not acknowledged, since each further one could take as long. */

@@ -7,7 +7,7 @@ import { durations } from '../../../host/durations.ts';
 import { type Run, Stopped } from '../../history/run.ts';
 import { asReplicated, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import type { Dataset } from '../state/dataset.ts';
+import type { Dataset, Readout } from '../state/dataset.ts';
 import { hasLostNewest, isLevel, showsNewest } from '../state/level.ts';
 import { Losses } from '../state/losses.ts';
 import { cutOff, isLazy, mustAnswerReads, outlook, toleratedOutages } from '../state/quorum.ts';
@@ -22,13 +22,11 @@ const WRITES_PER_NODE = 6;
 
 /** The waits on one open system. */
 export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
-  constructor(
-    driver: Driver,
-    run: Run,
-    client: StoreClient,
-    private readonly roles: Roles,
-  ) {
+  private readonly roles: Roles;
+
+  constructor(driver: Driver, run: Run, client: StoreClient, roles: Roles) {
     super(driver, run, client);
+    this.roles = roles;
   }
 
   /** Writes until one write is acknowledged, for as long as the faults in force give reason to. Says whether one was. */
@@ -210,7 +208,10 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       isLevel(data, { members, nodes: this.alive(nodes), demands, since, excusesLoss });
     const isWell = (): boolean => this.alive(members).length === members.length && areLevel(false);
     const { newest } = data;
+    let made = 0;
     const tries = async (ms: number, spentMs: number): Promise<boolean> => {
+      // The first tries may catch the application reading from the node that is behind.
+      if (made++ >= members.length && (await this.#isStillBehind(nodes, since, ms, spentMs))) return false;
       await client.readAll(this.nodeCopies(), ms);
       // A node that has only now rejoined may have brought a failed write with it, or displaced an acknowledged one.
       await client.readAll(this.ownCopies(), ms);
@@ -231,6 +232,27 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
     };
     await this.waitFor('contents', tries, () => this.hasOnlyStragglers(nodes, since));
     return isWell();
+  }
+
+  /**
+   * Each call of a simulation costs processor time. So while a node is catching up, that one alone is asked. Everything
+   * is read again once it has all, once anything is amiss, and long before the deadline.
+   */
+  async #isStillBehind(nodes: readonly string[], since: number, ms: number, spentMs: number): Promise<boolean> {
+    const { run, client, driver } = this;
+    if (
+      !run.isSimulated ||
+      driver.budget !== undefined ||
+      run.isFailing ||
+      spentMs > durations.simulation.singleReadsMs(run.settleMs)
+    )
+      return false;
+    const lacksSome = (copy: Readout): boolean => copy.lacks(since).length > 0;
+    const behind = this.alive(nodes)
+      .map((node) => client.data.ids.copy(node))
+      .find(lacksSome);
+    if (behind === undefined || lacksSome(client.data.ids.copy())) return false;
+    return (await client.read(ms, behind)) && lacksSome(behind);
   }
 
   /**

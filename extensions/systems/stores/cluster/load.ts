@@ -8,6 +8,7 @@ import type { Run } from '../../history/run.ts';
 import type { Answer } from '../driver/store.ts';
 import type { Dataset } from '../state/dataset.ts';
 import type { Wish } from '../workloads/workload.ts';
+import type { Bursts } from './bursts.ts';
 import type { StoreClient } from './client.ts';
 
 /** The check at rest reads all data. So a system with more writes serves no further scenario, and with far more it gets few. */
@@ -27,6 +28,12 @@ interface Shift {
   readonly outlastsGap: boolean;
 }
 
+/** What came of one read, and how long its reader should rest on a real system. */
+interface Reading {
+  readonly isAnswered: boolean;
+  readonly restMs: number;
+}
+
 /** Whether a system has so much data that the next scenario is quicker on a new one. */
 export function isWornOut({ data, values }: StoreClient): boolean {
   return data.acknowledged > (values.isForEachId ? WRITES.perSystemWithValues : WRITES.perSystem);
@@ -34,8 +41,13 @@ export function isWornOut({ data, values }: StoreClient): boolean {
 
 /** The load on one open store. */
 export class Load {
+  private readonly client: StoreClient;
+  private readonly run: Run;
+  private readonly probeAfterMs: () => number | undefined;
   /** All that are under way. */
   #shifts: Shift[] = [];
+  /** Only a simulation has them. */
+  readonly #bursts: Bursts | undefined;
   #answerMs = 0;
   #writing = 0;
   #onAcknowledgement: (() => void) | undefined;
@@ -45,17 +57,22 @@ export class Load {
   #answeredAtMs = 0;
 
   /** @param probeAfterMs gives the silence after which further writes are sent, or undefined while none can succeed. */
-  constructor(
-    private readonly client: StoreClient,
-    private readonly run: Run,
-    private readonly probeAfterMs: () => number | undefined,
-  ) {}
+  constructor(client: StoreClient, run: Run, probeAfterMs: () => number | undefined, bursts?: Bursts) {
+    this.client = client;
+    this.run = run;
+    this.probeAfterMs = probeAfterMs;
+    this.#bursts = bursts;
+  }
 
   get isRunning(): boolean {
     return this.#shifts.length > 0;
   }
 
-  /** Starts the writers, and usually a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up. */
+  /**
+   * Starts the writers, and usually a reader of each workload. Each waits up to `ms` for an answer, so that calls do not pile up.
+   * A read lists all data, so further readers would take the machine from the writers. The copies of nodes are left to
+   * the steps and waits, since a copy may lag under load, and its read would prove nothing.
+   */
   start(ms: number, hasReaders = true): void {
     if (this.isRunning) return;
     this.run.observe('load', true);
@@ -64,11 +81,13 @@ export class Load {
     this.#answeredAtMs = performance.now();
     const writersOf = (set: Dataset) =>
       Array.from({ length: set.workload.writers }, () => () => this.#write(set, set.workload.restMs));
-    const readerOf = (set: Dataset) => () =>
-      set === data.ids && values.isForEachId ? this.#sample(durations.load.afterValueMs) : this.#read(set);
+    const readerOf = (set: Dataset) =>
+      this.#reader(() =>
+        set === data.ids && values.isForEachId ? this.#sample(durations.load.afterValueMs) : this.#read(set),
+      );
     const clientsOf = (set: Dataset) => [...writersOf(set), ...(hasReaders ? [readerOf(set)] : [])];
     const samplesRarely = hasReaders && values.isOffered && !values.isForEachId;
-    const rareSampler = samplesRarely ? [() => this.#sample(durations.load.rareValueMs)] : [];
+    const rareSampler = samplesRarely ? [this.#reader(() => this.#sample(durations.load.rareValueMs))] : [];
     const others = data.sets.filter((set) => set !== data.ids);
     this.#begin([...clientsOf(data.ids), () => this.#probe()], 'outlasts a gap');
     this.#begin([...others.flatMap(clientsOf), ...rareSampler]);
@@ -105,11 +124,17 @@ export class Load {
     this.#onAcknowledgement = undefined;
   }
 
+  /** In a simulation, resolves amid a burst of writes. */
+  async stir(ms: number): Promise<void> {
+    if (this.isRunning) await this.#bursts?.stir(ms);
+  }
+
   /** Lets the writers make so many further writes, for at most `ms`. */
-  async advance(writes: number, ms: number): Promise<void> {
+  async advance(writes: number, ms: number, isNeedless = () => false): Promise<void> {
     const { data } = this.client;
     const wanted = data.acknowledged + writes;
-    await this.run.until(() => !this.isRunning || data.gap !== undefined || data.acknowledged >= wanted, ms);
+    const isDone = () => !this.isRunning || data.gap !== undefined || data.acknowledged >= wanted || isNeedless();
+    await (this.#bursts?.until(isDone, ms) ?? this.run.until(isDone, ms));
   }
 
   /**
@@ -163,8 +188,18 @@ export class Load {
   async #write(set: Dataset, restMs = 0, wish?: Wish): Promise<number> {
     const beganMs = performance.now();
     const answer = await this.#send(set, this.#answerMs, wish);
+    if (this.#bursts) return this.#awaitTurn(this.#bursts, answer, restMs);
     const paceMs = this.#isPaced ? beganMs + durations.load.pacedWriteMs - performance.now() : 0;
     return Math.max(restMs, paceMs, this.#restAfter(answer));
+  }
+
+  /** Leaves no rest to its caller. */
+  async #awaitTurn(bursts: Bursts, answer: Answer | undefined, leastMs = 0): Promise<number> {
+    const restMs = Math.max(leastMs, this.#restAfter(answer));
+    if (restMs > 0) await this.run.sleep(restMs);
+    if (answer !== 'ok') await bursts.backOff();
+    await bursts.writersTurn();
+    return 0;
   }
 
   /**
@@ -191,16 +226,18 @@ export class Load {
       const answer = await this.#send(set, ms, wish);
       const nextMs = answer === 'ok' ? durations.load.impatienceMs(performance.now() - beganMs) : 2 * ms;
       ms = Math.min(Math.max(nextMs, leastMs), this.#answerMs);
-      return this.#restAfter(answer);
+      return this.#bursts ? this.#awaitTurn(this.#bursts, answer) : this.#restAfter(answer);
     };
   }
 
   async #send(set: Dataset, ms: number, wish?: Wish): Promise<Answer | undefined> {
+    const sentMs = performance.now();
     this.#writing += 1;
     const answer = await this.client.write(ms, set, wish);
     this.#writing -= 1;
     if (answer !== undefined) this.#answeredAtMs = performance.now();
     if (answer === 'ok') this.#onAcknowledgement?.();
+    if (answer === 'ok') this.#bursts?.acknowledged(this.#answeredAtMs - sentMs);
     return answer;
   }
 
@@ -208,17 +245,32 @@ export class Load {
     return answer === 'ok' && this.client.data.acknowledged < WRITES.atFullSpeed ? 0 : this.#restMs;
   }
 
-  /** The reader rests in proportion to its work, so its share of the machine does not grow with the data. */
-  async #read(set: Dataset): Promise<number> {
-    const beganMs = performance.now();
-    if (!(await this.client.read(this.#readMs, set.copy()))) return this.#restMs;
-    const slowMs = Math.min(performance.now() - beganMs - durations.load.quickReadMs, this.#answerMs);
-    const itemsPerMs = this.#isHurrying ? ITEMS_PER_MS.inAHurry : ITEMS_PER_MS.usually;
-    return Math.max(set.copy().held.size / itemsPerMs, slowMs, WRITES_PER_READ * (set.workload.restMs ?? 0));
+  /** In a simulation, the bursts decide when a reader reads again. */
+  #reader(read: () => Promise<Reading>): () => Promise<number> {
+    const bursts = this.#bursts;
+    let failures = 0;
+    return async () => {
+      const { isAnswered, restMs } = await read();
+      if (bursts === undefined) return restMs;
+      failures = isAnswered ? 0 : failures + 1;
+      await bursts.readersTurn(failures);
+      return 0;
+    };
   }
 
-  async #sample(restMs: number): Promise<number> {
-    return (await this.client.values.sample(this.#readMs)) ? restMs : Math.max(restMs, this.#restMs);
+  /** The reader rests in proportion to its work, so its share of the machine does not grow with the data. */
+  async #read(set: Dataset): Promise<Reading> {
+    const beganMs = performance.now();
+    if (!(await this.client.read(this.#readMs, set.copy()))) return { isAnswered: false, restMs: this.#restMs };
+    const slowMs = Math.min(performance.now() - beganMs - durations.load.quickReadMs, this.#answerMs);
+    const itemsPerMs = this.#isHurrying ? ITEMS_PER_MS.inAHurry : ITEMS_PER_MS.usually;
+    const restMs = Math.max(set.copy().held.size / itemsPerMs, slowMs, WRITES_PER_READ * (set.workload.restMs ?? 0));
+    return { isAnswered: true, restMs };
+  }
+
+  async #sample(restMs: number): Promise<Reading> {
+    const isAnswered = (await this.client.values.sample(this.#readMs)) !== undefined;
+    return { isAnswered, restMs: isAnswered ? restMs : Math.max(restMs, this.#restMs) };
   }
 
   get #readMs(): number {

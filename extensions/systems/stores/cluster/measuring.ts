@@ -30,6 +30,8 @@ function wordsFor({ purpose: { shows, pauseMs }, loadMs }: NextRound): string {
 
 /** The measurements on one open store. */
 export class Measuring {
+  private readonly run: Run;
+  private readonly cluster: Cluster;
   /** For how long the fault of this round lasts at least. */
   #faultMs = 0;
   /** Whether the fault of this round is aimed at an instant, and must not wait. */
@@ -41,10 +43,9 @@ export class Measuring {
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
 
-  constructor(
-    private readonly run: Run,
-    private readonly cluster: Cluster,
-  ) {
+  constructor(run: Run, cluster: Cluster) {
+    this.run = run;
+    this.cluster = cluster;
     this.#reaction = run.view(Reaction);
     this.#rounds = run.view(Rounds);
   }

@@ -15,17 +15,21 @@ import { type Outage, Outages } from '../state/outages.ts';
 
 const asNode = answerOf('addNode', words);
 
+/** A node need not start under these faults. Their ends restart it. */
+const DISK_FAULTS = ['disk-full', 'disk-error'];
+
 /** What faults are built from. Each method leaves alone the nodes to which it does not apply. */
 export class Nodes {
+  readonly driver: Store;
+  readonly run: Run;
   readonly outages: Outages;
   readonly membership: Membership;
   /** Those that were started last, and so may be catching up. */
   lastStarted: readonly string[] = [];
 
-  constructor(
-    readonly driver: Store,
-    readonly run: Run,
-  ) {
+  constructor(driver: Store, run: Run) {
+    this.driver = driver;
+    this.run = run;
     this.outages = run.view(Outages);
     this.membership = run.view(Membership);
   }
@@ -77,16 +81,15 @@ export class Nodes {
     await Promise.all(this.running(nodes).map(stopOne));
   }
 
-  /** A node stays down while another fault does not let it start. */
   async start(nodes: readonly string[]): Promise<void> {
-    const held = this.outages.all.flatMap(({ node, cannotStart }) => (cannotStart ? node : []));
-    const starting = this.endsEffect(
-      'stopped',
-      'started',
-      nodes.filter((node) => !held.includes(node)),
-    );
+    const starting = this.endsEffect('stopped', 'started', nodes);
     if (starting.length > 0) this.lastStarted = starting;
-    await Promise.all(starting.map((node) => this.run.call({ method: 'start', node }, () => this.driver.start(node))));
+    const { run, driver, outages } = this;
+    const startOne = (node: string): Promise<unknown> =>
+      DISK_FAULTS.some((fault) => outages.under(fault).includes(node))
+        ? run.attempt({ method: 'start', node }, () => driver.start(node), durations.calls.usualMs(run.settleMs))
+        : run.call({ method: 'start', node }, () => driver.start(node));
+    await Promise.all(starting.map(startOne));
   }
 
   async resume(nodes: readonly string[]): Promise<void> {

@@ -13,14 +13,18 @@ import type { StoreClient } from './client.ts';
 
 /** Asks nodes for writes that they cannot have. Each method throws `DriverError` if one has. */
 export class Probes {
+  private readonly driver: Store;
+  private readonly outages: Outages;
+  private readonly client: StoreClient;
+  private readonly patienceMs: () => number;
   readonly #probed = new Set<string>();
 
-  constructor(
-    private readonly driver: Store,
-    private readonly outages: Outages,
-    private readonly client: StoreClient,
-    private readonly patienceMs: () => number,
-  ) {}
+  constructor(driver: Store, outages: Outages, client: StoreClient, patienceMs: () => number) {
+    this.driver = driver;
+    this.outages = outages;
+    this.client = client;
+    this.patienceMs = patienceMs;
+  }
 
   /** Before the system is blamed for acknowledging the write that was sent at this line. */
   async expectFaults(called: number): Promise<void> {

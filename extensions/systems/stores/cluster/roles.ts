@@ -15,13 +15,16 @@ import type { Nodes } from './nodes.ts';
 
 /** The roles on one open system. */
 export class Roles {
+  private readonly driver: Store;
+  private readonly run: Run;
+  private readonly nodes: Nodes;
   #names = new Map<NodeRef, string>();
 
-  constructor(
-    private readonly driver: Store,
-    private readonly run: Run,
-    private readonly nodes: Nodes,
-  ) {}
+  constructor(driver: Store, run: Run, nodes: Nodes) {
+    this.driver = driver;
+    this.run = run;
+    this.nodes = nodes;
+  }
 
   /** Gives out the roles for a scenario. Where no node leads, the last one is called the leader. */
   async assign(): Promise<void> {

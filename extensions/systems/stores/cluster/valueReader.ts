@@ -20,6 +20,10 @@ const FEW_OLD = 32;
 
 /** Fetches the values of one open store, as the application or from one node. Without the method for that it has nothing to do. */
 export class ValueReader {
+  private readonly store: Store;
+  private readonly run: Run;
+  private readonly data: Data;
+  private readonly node: string | undefined;
   /** The values that were found intact at rest. The first has waited longest for its next turn. */
   readonly #verified = new Set<Write>();
   /** The values that were not intact at their last turn. The first has waited longest for its next turn. */
@@ -28,12 +32,12 @@ export class ValueReader {
   #dueSeen = 0;
   #samples = 0;
 
-  constructor(
-    private readonly store: Store,
-    private readonly run: Run,
-    private readonly data: Data,
-    private readonly node?: string,
-  ) {}
+  constructor(store: Store, run: Run, data: Data, node?: string) {
+    this.store = store;
+    this.run = run;
+    this.data = data;
+    this.node = node;
+  }
 
   get isOffered(): boolean {
     const { readValue, readNode } = this.store;

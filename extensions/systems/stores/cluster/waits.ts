@@ -18,17 +18,19 @@ import type { StoreClient } from './client.ts';
 
 /** How the kit waits for a store. */
 export class Waits<Driver extends Store> {
+  protected readonly driver: Driver;
+  protected readonly run: Run;
+  protected readonly client: StoreClient;
   protected readonly outages: Outages;
   readonly #stalls: Stalls;
   #healthyWriteMs = 0;
   /** How long a healthy read takes, if that is longer than a try usually gets. */
   #slowReadMs = 0;
 
-  constructor(
-    protected readonly driver: Driver,
-    protected readonly run: Run,
-    protected readonly client: StoreClient,
-  ) {
+  constructor(driver: Driver, run: Run, client: StoreClient) {
+    this.driver = driver;
+    this.run = run;
+    this.client = client;
     this.outages = run.view(Outages);
     this.#stalls = run.view(Stalls);
   }

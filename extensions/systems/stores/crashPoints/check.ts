@@ -5,6 +5,7 @@
  * unable to start (DK-4).
  */
 
+import type { Situation } from '../../../../engine/search/index.ts';
 import { amount, figure } from '../../../../reports/cases/figures.ts';
 import { shellWord } from '../../../../reports/shellWord.ts';
 import { type CheckContext, type Checker, harshnesses, type Violation } from '../../history/checker.ts';
@@ -14,6 +15,7 @@ import { mayLose } from '../driver/budget.ts';
 import { FREE_THE_LOCK, isLibrary, namesLock } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import { isDeletion, someOf } from '../state/dataset.ts';
+import { extentByCount } from '../state/saved.ts';
 import {
   failsCalls,
   isNote,
@@ -41,11 +43,14 @@ function dependingOn(search: Search): readonly string[] {
 }
 
 /** The situation that a search has judged a state. */
-export function wasSearched(search: Search): string {
-  if (search === 'failed-calls') return 'a write or sync was made to fail';
-  return failsCalls(search)
-    ? `the calls of ${titleOf(search)} were searched`
-    : `a crash state of ${titleOf(search)} was tried`;
+export function wasSearched(search: Search): Situation {
+  const id = `searched/${search}`;
+  if (search === 'failed-calls') return { id, text: 'a write or sync was made to fail' };
+  const title = titleOf(search);
+  return {
+    id,
+    text: failsCalls(search) ? `the calls of ${title} were searched` : `a crash state of ${title} was tried`,
+  };
 }
 
 const kinds: Record<Exclude<StartOutcome['is'], 'kept'>, string> = {
@@ -122,6 +127,7 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
     ...(isStrict && { strictPosix: true }),
   };
   const harshness = harshnessOf(trial);
+  const lost = outcome.items ?? [];
   const script = isLibrary(store) ? 'reproduce.sh' : 'start.sh';
   const proofCommand = folder === undefined ? undefined : `sh ${shellWord(`${folder}/${script}`)}`;
   const purpose = isLibrary(store) ? 'to read this state' : 'to start the servers on this state';
@@ -144,7 +150,7 @@ function violationOf(trial: Trial, property: string, kind: string, store: Store)
     harshness,
     isConfirmed: true,
     steps: [step],
-    ...(outcome.is === 'lost' && { lost: outcome.items ?? [] }),
+    ...(outcome.is === 'lost' && { lost, extent: extentByCount(lost.length, trial.acknowledged - lost.length) }),
   };
 }
 
@@ -167,6 +173,8 @@ const withoutCalls: Partial<Record<Search, string>> = {
 
 /** What the trials of one step have shown. */
 class Trials {
+  private readonly context: CheckContext;
+  private readonly store: Store;
   #first: number | undefined;
   /** By property: how many states would have broken it, had it been checked. */
   readonly #excused = new Map<string, number>();
@@ -174,10 +182,10 @@ class Trials {
   /** They wait for the end of the search, which a finding would cut short. */
   readonly #notes: Violation[] = [];
 
-  constructor(
-    private readonly context: CheckContext,
-    private readonly store: Store,
-  ) {}
+  constructor(context: CheckContext, store: Store) {
+    this.context = context;
+    this.store = store;
+  }
 
   take(trial: Trial, line: number): void {
     const { context } = this;

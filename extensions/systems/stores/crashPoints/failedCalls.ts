@@ -1,6 +1,7 @@
 /**
  * Scripts the short lives of a store in which one call fails. Each is first lived without a failure, which shows the
- * calls. It is then repeated from the same folders for each call, so it has one client and a fixed number of writes.
+ * calls. It is then repeated from the same folders for each call, so it has one client and a fixed number of writes,
+ * and writes nothing beside a compaction or a shutdown: the call is aimed at by its place among the others.
  */
 
 import { durations } from '../../../host/durations.ts';

@@ -25,6 +25,7 @@ import type { FailedState } from '../driver/library.ts';
 import { Data } from '../state/data.ts';
 import { someOf } from '../state/dataset.ts';
 import { keys } from '../workloads/keys.ts';
+import { valueNamed } from '../workloads/keyValues.ts';
 import { mayNeedOperator } from './design.ts';
 import { remembers } from './memory.ts';
 import { RecordingFailed } from './moments.ts';
@@ -85,17 +86,27 @@ function symptomOf({ is, items = [] }: StartOutcome): FailedState['symptom'] {
 
 /** The judge of one recording. */
 export class Judge {
+  private readonly stage: Stage;
+  private readonly options: SearchOptions;
+  private readonly recorded: Recorded;
+  private readonly findings: SearchFindings;
+  private readonly earlierCrash: { readonly text: string; readonly isPowerLoss: boolean } | undefined;
   /** Says which changes the states lack; undefined if they lack none. */
   readonly #mappings: string | undefined;
 
   /** @param earlierCrash for a follow-up, the crash on whose state it began. */
   constructor(
-    private readonly stage: Stage,
-    private readonly options: SearchOptions,
-    private readonly recorded: Recorded,
-    private readonly findings: SearchFindings,
-    private readonly earlierCrash?: { readonly text: string; readonly isPowerLoss: boolean },
+    stage: Stage,
+    options: SearchOptions,
+    recorded: Recorded,
+    findings: SearchFindings,
+    earlierCrash?: { readonly text: string; readonly isPowerLoss: boolean },
   ) {
+    this.stage = stage;
+    this.options = options;
+    this.recorded = recorded;
+    this.findings = findings;
+    this.earlierCrash = earlierCrash;
     const files = [...new Set(recorded.mapped.map(formOfText))];
     this.#mappings =
       files.length > 0
@@ -214,7 +225,9 @@ export class Judge {
     const hasFailedCall = this.recorded.failures.length > 0;
     const outcome = await tryState(this.stage, {
       owed,
-      wasSent: (item) => writer.hasSent(item) || sets.some((set) => set.writeOf(item) !== undefined),
+      // What a read had invented before the search is no crash's doing, and has its own finding.
+      wasSent: (item) =>
+        writer.hasSent(item) || sets.some((set) => set.writeOf(item) !== undefined || set.copy().invented.has(item)),
       absent: built.absent,
       patienceMs,
       isServerless: this.recorded.isServerless,
@@ -351,11 +364,11 @@ export class Judge {
       isAfterRestart: this.earlierCrash !== undefined,
       symptom: symptomOf(outcome),
       written: [...new Set([...owed.ids, ...(is === 'garbled' ? items : [])])],
-      keys: owedKeys(owed, keys).map(({ due: { key }, allowed }) => ({
+      keys: owedKeys(owed, keys).map(({ key, due, allowed }) => ({
         key,
-        values: allowed.map(({ item }) => item?.slice(key.length + 1) ?? ''),
+        values: [...allowed.map(({ item }) => valueNamed(item?.slice(key.length + 1) ?? '')), ...(due ? [] : [''])],
       })),
-      invented: is === 'invented' ? items : [],
+      invented: is === 'invented' ? items.map((item) => item.replace(/^(k\d+)=.*/s, '$1')) : [],
     };
   }
 

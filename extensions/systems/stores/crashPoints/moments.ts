@@ -170,6 +170,7 @@ export const scripts: Readonly<Record<CrashMoment, Script>> = {
     appliesTo: always,
     async play(stage) {
       await briefLoad(stage);
+      // Writes beside the shutdown would bring all their forms into this search again. A rolling restart has such writes.
       const fromMs = Date.now();
       await shutDown(stage);
       return { fromMs };

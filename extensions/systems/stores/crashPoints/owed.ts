@@ -6,7 +6,7 @@
 import { grouped } from '../../../../model/util/lists.ts';
 import type { Run } from '../../history/run.ts';
 import { Data } from '../state/data.ts';
-import { nameOf, type Write } from '../state/dataset.ts';
+import { nameOf, precedes } from '../state/dataset.ts';
 import { ids } from '../workloads/ids.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Sent } from './writer.ts';
@@ -18,6 +18,8 @@ export interface PossibleWrite {
   readonly item: string | undefined;
   /** Whether the state must show it, or a later write of its key. */
   readonly isDue: boolean;
+  /** Whether a due write of its key has certainly followed it. One that overlaps it may have come first. */
+  readonly isOverwritten: boolean;
   /** From this time of `Date.now` on, a read may lack it. */
   readonly keptUntilMs: number;
 }
@@ -26,7 +28,7 @@ export interface PossibleWrite {
 export interface Owed {
   /** The acknowledged ids, the oldest first. */
   readonly ids: readonly string[];
-  /** The writes of the other workloads. Those of one key are in their order. */
+  /** The writes of the other workloads. Those of one key are in the order of their calls. */
   readonly others: readonly PossibleWrite[];
 }
 
@@ -35,20 +37,20 @@ export const NOTHING_OWED: Owed = { ids: [], others: [] };
 
 /** The writes of other steps in the workloads beside that of ids. Those that may vanish by themselves are left out. */
 export function othersInHistory(run: Run): readonly PossibleWrite[] {
-  const upTo = (last: Write): readonly Write[] => {
-    const writes: Write[] = [];
-    for (let write: Write | undefined = last; write; write = write.previous) writes.unshift(write);
-    return writes;
-  };
   const sets = run.view(Data).sets.filter(({ workload }) => workload !== ids);
-  return sets.flatMap(({ workload, latest }) =>
-    [...latest.values()]
-      .flatMap(upTo)
-      .filter(({ keptUntilMs }) => keptUntilMs === Number.POSITIVE_INFINITY)
-      .map(({ key, item, answer, excuse, keptUntilMs }) => {
-        const isDue = answer === 'ok' && excuse === undefined;
-        return { workload, key, item, isDue, keptUntilMs };
-      }),
+  return sets.flatMap((set) =>
+    [...set.latest.keys()].flatMap((key) => {
+      const writes = set.writesOf(key).filter(({ keptUntilMs }) => keptUntilMs === Number.POSITIVE_INFINITY);
+      const due = writes.filter(({ answer, excuse }) => answer === 'ok' && excuse === undefined);
+      return writes.toReversed().map((write) => ({
+        workload: set.workload,
+        key,
+        item: write.item,
+        isDue: due.includes(write),
+        isOverwritten: due.some((other) => precedes(write, other)),
+        keptUntilMs: write.keptUntilMs,
+      }));
+    }),
   );
 }
 
@@ -58,13 +60,17 @@ export function othersInHistory(run: Run): readonly PossibleWrite[] {
  * @param crashMs those that were sent later cannot be, unless they were never answered and arrive after the restart.
  */
 export function owedAfter(earlier: Owed, sent: readonly Sent[], dueMs: number, crashMs: number): Owed {
+  const lastDue = new Map(
+    sent.flatMap(({ key, acknowledgedMs }, nth) => (acknowledgedMs < dueMs ? [[key, nth] as const] : [])),
+  );
   const possible = sent
     .filter(({ sentMs, acknowledgedMs }) => sentMs <= crashMs || !Number.isFinite(acknowledgedMs))
-    .map(({ workload, key, item, keptMs = Number.POSITIVE_INFINITY, sentMs, acknowledgedMs }) => ({
+    .map(({ workload, key, item, keptMs = Number.POSITIVE_INFINITY, sentMs, acknowledgedMs, firstAfter }) => ({
       workload,
       key,
       item,
       isDue: acknowledgedMs < dueMs,
+      isOverwritten: firstAfter <= (lastDue.get(key) ?? -1),
       keptUntilMs: sentMs + keptMs,
     }));
   return {
@@ -73,24 +79,25 @@ export function owedAfter(earlier: Owed, sent: readonly Sent[], dueMs: number, c
   };
 }
 
-/** The due write of a key, with the earlier ones that a read must not show, and those that it may show instead. */
+/** The writes of a key that a read must not show, and those that it may show. */
 interface OwedKey {
-  readonly due: PossibleWrite;
+  readonly key: string;
+  /** The last of those that are due. Without one, a read may lack the key. */
+  readonly due: PossibleWrite | undefined;
   readonly older: readonly PossibleWrite[];
   readonly allowed: readonly PossibleWrite[];
 }
 
-/** The keys of a workload that have a due write. */
+/** The keys of a workload. */
 export function owedKeys({ others }: Owed, workload: Workload): readonly OwedKey[] {
   const byKey = grouped(
     others.filter((write) => write.workload === workload),
     ({ key }) => key,
   );
-  return [...byKey.values()].flatMap((writes) => {
-    const place = writes.findLastIndex(({ isDue }) => isDue);
-    const due = writes[place];
-    if (due === undefined || Date.now() >= due.keptUntilMs) return [];
-    return { due, older: writes.slice(0, place), allowed: writes.slice(place) };
+  return [...byKey].map(([key, writes]) => {
+    const allowed = writes.filter(({ isOverwritten }) => !isOverwritten);
+    const due = allowed.findLast(({ isDue, keptUntilMs }) => isDue && Date.now() < keptUntilMs);
+    return { key, due, older: writes.filter(({ isOverwritten }) => isOverwritten), allowed };
   });
 }
 
@@ -98,6 +105,7 @@ export function owedKeys({ others }: Owed, workload: Workload): readonly OwedKey
 export function lackingIn(read: readonly string[], workload: Workload, owed: Owed): readonly string[] {
   const held = new Map(read.filter((item) => !workload.isPart?.(item)).map((item) => [workload.keyOf(item), item]));
   return owedKeys(owed, workload).flatMap(({ due, older, allowed }) => {
+    if (due === undefined) return [];
     const item = held.get(due.key);
     const isThat = (write: PossibleWrite): boolean => write.item === item;
     const isLacking = item === undefined ? !allowed.some(isThat) : older.some(isThat);

@@ -45,14 +45,16 @@ export function owedBy(driver: Store, recorded: Recorded, { untilMs, isPowerLoss
 
 /** Each recording starts from what is in the folders. */
 export class Recorder {
+  private readonly stage: Stage;
+  private readonly options: SearchOptions;
   /** The acknowledged writes that the folders hold. */
   earlier = NOTHING_OWED;
   #leader: string | undefined;
 
-  constructor(
-    private readonly stage: Stage,
-    private readonly options: SearchOptions,
-  ) {}
+  constructor(stage: Stage, options: SearchOptions) {
+    this.stage = stage;
+    this.options = options;
+  }
 
   /** Begins with the saved folders. A budget lets the kill before the search take some writes, so those count only if they are there. */
   async takeStock(): Promise<void> {

@@ -64,6 +64,8 @@ function hasTimeUntil(endMs: number): boolean {
 }
 
 class CrashSearch {
+  private readonly stage: Stage;
+  private readonly options: SearchOptions;
   readonly #recorder: Recorder;
   readonly #findings = new SearchFindings();
   readonly #formsTried = new Set<string>();
@@ -72,10 +74,9 @@ class CrashSearch {
   /** Whether the kit has aimed at a call. It cannot fail the sync of a mapped file. */
   #hasAimed = false;
 
-  constructor(
-    private readonly stage: Stage,
-    private readonly options: SearchOptions,
-  ) {
+  constructor(stage: Stage, options: SearchOptions) {
+    this.stage = stage;
+    this.options = options;
     this.#recorder = new Recorder(stage, options);
   }
 
@@ -323,7 +324,7 @@ export async function searchCrashPoints(
 ): Promise<void> {
   const writer = Writer.of(driver, run);
   // A write that a client repeats until it succeeds must not be acknowledged by a state that the search throws away.
-  const writes = run.view(Data).sets.flatMap(({ latest }) => [...latest.values()]);
+  const writes = run.view(Data).sets.flatMap((set) => [...set.latest.keys()].flatMap((key) => set.writesOf(key)));
   const open = writes.filter(({ answer, key }) => answer === undefined && !writer.hasSent(key));
   await run.until(
     () => open.every(({ answer }) => answer !== undefined),

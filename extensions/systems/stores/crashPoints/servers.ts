@@ -46,15 +46,17 @@ export class ClientRemembers extends MethodFailure {
 
 /** The servers of one open store. */
 export class Servers {
+  readonly driver: Store;
+  readonly run: Run;
   /** How often nodes were started. */
   starts = 0;
   /** The nodes whose `start` has thrown. */
   readonly #unstarted = new Map<string, string>();
 
-  constructor(
-    readonly driver: Store,
-    readonly run: Run,
-  ) {}
+  constructor(driver: Store, run: Run) {
+    this.driver = driver;
+    this.run = run;
+  }
 
   get #callMs(): number {
     return durations.calls.usualMs(this.run.settleMs);

@@ -108,6 +108,8 @@ interface Recorded extends Start {
 
 /** Serves one open system. */
 class CrashPointService implements CrashPointCalls {
+  private readonly machine: Machine;
+  private readonly nodes: readonly string[];
   #tracer: Tracer;
   #saved: readonly Image[] = [];
   #built: readonly Image[] = [];
@@ -123,10 +125,9 @@ class CrashPointService implements CrashPointCalls {
   readonly #readersOfBootId = new Set<string>();
   #isPartial = false;
 
-  constructor(
-    private readonly machine: Machine,
-    private readonly nodes: readonly string[],
-  ) {
+  constructor(machine: Machine, nodes: readonly string[]) {
+    this.machine = machine;
+    this.nodes = nodes;
     this.#tracer = new Tracer(machine, []);
   }
 

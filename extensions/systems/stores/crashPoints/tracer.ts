@@ -51,6 +51,8 @@ export type Boots = ReadonlyMap<string, string>;
 
 /** The folders of some servers, by the names under which the driver starts them. */
 export class Tracer {
+  private readonly machine: Machine;
+  readonly names: readonly string[];
   /** When the last server was started. The folders are all known only from then on. */
   sinceMs = 0;
   /** The boot ids that programs see in place of the real one. */
@@ -60,10 +62,10 @@ export class Tracer {
   readonly #tapes = new Map<string, Tape>();
   #files: string[] = [];
 
-  constructor(
-    private readonly machine: Machine,
-    readonly names: readonly string[],
-  ) {}
+  constructor(machine: Machine, names: readonly string[]) {
+    this.machine = machine;
+    this.names = names;
+  }
 
   /** Whether the call that is to fail has done so. */
   get hasSeenFailure(): boolean {

@@ -44,16 +44,17 @@ const KEPT: StartOutcome = { is: 'kept' };
 
 /** One start of the store. */
 class Restart {
+  private readonly stage: Stage;
+  private readonly demand: Demand;
   hadStaleRead = false;
   readonly #running: readonly string[];
   /** What the latest try has seen. */
   #seen: StartOutcome = { is: 'silent' };
   #tries = 0;
 
-  constructor(
-    private readonly stage: Stage,
-    private readonly demand: Demand,
-  ) {
+  constructor(stage: Stage, demand: Demand) {
+    this.stage = stage;
+    this.demand = demand;
     this.#running = stage.servers.driver.nodes.filter((node) => node !== demand.absent);
   }
 
@@ -138,7 +139,8 @@ class Restart {
   async #read(node?: string): Promise<StartOutcome> {
     const { driver } = this.stage.servers;
     try {
-      // A library serves reads that are asked for together by one run of its command.
+      // A library serves reads that are asked for together by one run of its command. Of a node only the ids are read,
+      // since it is polled until it has caught up, in each of hundreds of states.
       const [read, others] = await Promise.all([
         ids.read(driver, node),
         node === undefined ? this.#readOthers() : KEPT,

@@ -1,7 +1,8 @@
 /**
  * Sends the writes with which the fault `crash-points` loads a store, and notes when each is acknowledged. Every second
  * one belongs to a workload other than that of ids, if the store has any. Their ids and keys differ from those of other
- * steps, and the writes vanish when the nodes' folders are put back.
+ * steps: the writes vanish when the nodes' folders are put back, so the history does not have them, and could not tell
+ * what an earlier key must hold. Nothing is read meanwhile, since the reads of the crash states judge these writes.
  */
 
 import { durations } from '../../../host/durations.ts';
@@ -15,9 +16,7 @@ import type { Change, NextWrite, Workload } from '../workloads/workload.ts';
 
 /** The numbers of the ids and keys begin after this one. */
 const BEFORE_FIRST = 9_000_000;
-/** A workload repeats its pattern after so many writes at most, so each recording begins at a multiple of this. */
-const PATTERN = 8;
-/** No load goes on beyond so many writes in one recording. */
+/** No load goes on beyond so many writes in one recording, since the time to build each state grows with them. */
 const MOST_WRITES = 3000;
 
 /** A write of the current recording. Its times are those of `Date.now`. */
@@ -26,6 +25,8 @@ export interface Sent extends Change {
   readonly sentMs: number;
   /** Infinite unless it was acknowledged. */
   acknowledgedMs: number;
+  /** The place among all of the first write that was sent after its acknowledgement. Milliseconds are too coarse for that. */
+  firstAfter: number;
 }
 
 /** What a history records of a write. */
@@ -35,6 +36,8 @@ const writers = new WeakMap<Run, Writer>();
 
 /** Writes to one open store. */
 export class Writer {
+  private readonly driver: Store;
+  private readonly run: Run;
   /** The writes since the recording began, in their order. */
   sent: Sent[] = [];
   /** Those of them that were acknowledged, in the order of their answers. */
@@ -52,10 +55,9 @@ export class Writer {
   #turn = 0;
   #beforeFirstKey = BEFORE_FIRST;
 
-  private constructor(
-    private readonly driver: Store,
-    private readonly run: Run,
-  ) {
+  private constructor(driver: Store, run: Run) {
+    this.driver = driver;
+    this.run = run;
     this.#nextId = ids.writes(driver, BEFORE_FIRST);
     this.beginRecording();
   }
@@ -74,7 +76,7 @@ export class Writer {
 
   /** An answer to a write of an earlier recording then counts for nothing, and none of its keys is written again. */
   beginRecording(): void {
-    this.#beforeFirstKey += PATTERN * Math.ceil(this.sent.length / PATTERN);
+    this.#beforeFirstKey += this.sent.length;
     const others = this.run.view(Data).sets.filter(({ workload }) => workload !== ids);
     this.#turns = others.flatMap(({ workload }) => [
       { workload, next: workload.writes(this.driver, this.#beforeFirstKey) },
@@ -93,7 +95,8 @@ export class Writer {
     const { method, args, send, onAnswer } = next();
     const change = workload.changeOf({ type: 'call', method, args });
     if (change === undefined) throw new RangeError(`${method} is no write of ${workload.title}`);
-    const sent = { ...change, workload, sentMs: Date.now(), acknowledgedMs: Number.POSITIVE_INFINITY };
+    const never = Number.POSITIVE_INFINITY;
+    const sent = { ...change, workload, sentMs: Date.now(), acknowledgedMs: never, firstAfter: never };
     const call = { method, args };
     this.sent.push(sent);
     this.calls.push(call);
@@ -105,6 +108,7 @@ export class Writer {
     if (answer !== 'ok') return false;
     // The clock of the recording has microseconds.
     sent.acknowledgedMs = Date.now() + 1;
+    sent.firstAfter = this.sent.length;
     acknowledged.push({ id: nameOf(change), ms: sent.acknowledgedMs });
     return true;
   };

@@ -21,7 +21,7 @@ export interface FailedState {
   readonly keys: readonly { readonly key: string; readonly values: readonly string[] }[];
   /** The ids whose values are compared. */
   readonly written: readonly string[];
-  /** What the read has returned although nobody wrote it. */
+  /** What the read has returned although nobody wrote it. A key stands for its value. */
   readonly invented: readonly string[];
 }
 
@@ -54,9 +54,6 @@ export interface LibraryMembers {
   /** Adds to the folder of a kept state what shows its failure without the kit. */
   addProof?(folder: string, state: FailedState): Promise<unknown>;
 }
-
-/** Why a library gets no fault that needs a second node. */
-export const ONLY_ONE_NODE = 'the store has only one node';
 
 /** Whether an error speaks of a lock, and not of a block or a clock. */
 export function namesLock(error: string): boolean {

@@ -64,8 +64,38 @@ export interface MachineFaults {
   readonly crashPoints?: CallCrashPoints;
 }
 
+/**
+ * From which file operation a crash is counted. `new file` is the first that makes, renames, cuts or removes a file.
+ * `message` counts the messages to other nodes instead, and `answer` only those to a node that has just been heard.
+ */
+export const countedFrom = ['now', 'new file', 'start', 'message', 'answer'] as const;
+
+/** One of {@link countedFrom}. */
+export type CountedFrom = (typeof countedFrom)[number];
+
+/** A node that has been killed, and a sentence that says when. */
+export interface AimedCrash {
+  readonly node: string;
+  readonly text: string;
+}
+
+/** The faults that only a simulation supplies. Each is ended by a call with no nodes or with its neutral value. */
+export interface SimulatedFaults {
+  /** Lets packets in exactly these directions arrive up to `ms` late: each on its own, or because its link stalls. */
+  delayLinks?(links: readonly Link[], ms: number, areStalls?: boolean): Promise<unknown>;
+  /** Resets the connections of exactly these nodes, just before or after so many in a hundred messages arrive. */
+  resetConnections?(nodes: readonly string[], percent: number, onlyClients?: boolean): Promise<unknown>;
+  slowDisk?(node: string, ms: number): Promise<unknown>;
+  /** Fails so many of the next calls of this sort. */
+  failDisk?(node: string, call: 'write' | 'sync', times: number): Promise<unknown>;
+  /** Sets the time of day off by `jumpMs`, and lets all clocks of the node run at this speed. */
+  skewClock?(node: string, jumpMs: number, percent: number): Promise<unknown>;
+  /** Kills the first of the nodes that has made so many file operations or messages, and names the last. It gives up after `ms`. */
+  crashAmid?(nodes: readonly string[], after: number, from: CountedFrom, ms: number): Promise<AimedCrash | undefined>;
+}
+
 /** A cluster that stores a set of ids. It is checked for lost, stale and invented data, and for serving again after faults. */
-export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMembers {
+export interface Store extends SystemDriver, MachineFaults, SimulatedFaults, Operator, LibraryMembers {
   /** The nodes with which it is opened. */
   readonly nodes: readonly string[];
   /** Adds an id. It is called while other writes are under way, and never twice with one id. */
@@ -79,7 +109,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   readValue?(id: string): Promise<string | Uint8Array | undefined>;
   /** The length of those values; 1,000 when absent. */
   readonly valueBytes?: number;
-  /** With it, a few of those values have other lengths, from none up to this. */
+  /** With it, some values have other lengths, from none up to this. */
   readonly largestValueBytes?: number;
   /** Only one id in so many gets a value, which keeps the load fast. 1 when absent. */
   readonly valueEvery?: number;
@@ -103,7 +133,7 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
   removeNode?(node: string): Promise<unknown>;
   /** What an operator does to bring all nodes up to date, once faults are over. It resolves when the repair is complete. */
   repair?(): Promise<unknown>;
-  /** Lets the system discard the log that it thinks it no longer needs. A follower may be down meanwhile. `false` says that the log has stayed. */
+  /** Lets the system discard the log that it thinks it no longer needs. Any fault may meet it, and it may then fail. `false` says that the log has stayed. */
   compact?(): Promise<unknown>;
   /** For how long each search of `crash-points` goes on beyond its required states. With it, all searches run, as if the fault were named. */
   readonly crashPointsMs?: number;
@@ -122,9 +152,13 @@ export interface Store extends SystemDriver, MachineFaults, Operator, LibraryMem
    * a fault of the table that the store does not answer also lasts this long, and not for `settleMs`.
    */
   readonly outageMs?: number;
+  /** Promises that no data is harmed when clocks jump or drift. Only a simulation tries that. */
+  readonly survivesClockFaults?: boolean;
   /** Promises that what a read has once returned stays, even if its write was never acknowledged. */
   readonly monotonicReads?: boolean;
-  /** Sets a key, apart from the ids. No two calls for one key overlap. */
+  /** Lets writes of one key overlap, and follow one whose outcome is unknown. Any order of such writes passes. */
+  readonly concurrentKeyWrites?: boolean;
+  /** Sets a key, apart from the ids. The value is no longer than `largestValueBytes` or else `valueBytes`, and short without both. */
   putKey?(key: string, value: string): Promise<Answer>;
   deleteKey?(key: string): Promise<Answer>;
   /** Only the kit supplies it, for a store file whose `write` can delete. */

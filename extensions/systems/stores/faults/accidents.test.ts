@@ -1,14 +1,15 @@
 /** What runs and reports make of a second process on one folder, and of a node that comes back empty at once. */
 import { describe, expect, test } from 'vitest';
 import { sample } from '../../../../properties/fastCheck.ts';
+import { validated } from '../../drivers/validate.ts';
 import type { SystemResult } from '../../runner/checkSystem.ts';
+import { SystemScenarios } from '../../scenarios/arbitrary.ts';
 import { type ClusterFlaw, type Freedom, memoryCluster, pause } from '../../testing/memoryCluster.ts';
 import { check } from '../../testing/verdicts.ts';
 import { kindOf } from '../crashPoints/check.ts';
 import type { Search } from '../crashPoints/observations.ts';
 import type { Meeting } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
-import { swarm } from '../swarm.ts';
 
 const violations = ({ findings }: SystemResult) =>
   findings.flatMap(({ status, failure }) => (status === 'violation' ? failure : []));
@@ -171,7 +172,7 @@ test.each<[object, () => Store]>([
   [{ do: 'crash-points', during: 'snapshot' }, withCrashPoints],
 ])('the random scenarios of a default run have the step %j', async (step, open) => {
   const store = open();
-  const drawn = sample(swarm(store, 10), { seed: 1, numRuns: 50 });
+  const drawn = sample(new SystemScenarios(validated(store).kind, store), { seed: 1, numRuns: 50 });
   await store.close();
   expect(drawn.flatMap(({ steps }) => steps)).toContainEqual(expect.objectContaining(step));
 });

@@ -145,6 +145,8 @@ export const crashPoints: Fault = {
   title: 'a crash at each file operation, and failed writes and syncs',
   state: 'stopped for the search of crash points',
   needs: ['crashPoints'],
+  appliesTo: ({ isSimulated }) => isSimulated !== true,
+  misplaced: 'a simulation aims its crashes and power losses between file operations anyway, and has disk-error',
   supply: {
     obstacle: straceObstacle,
     program: 'strace',

@@ -34,8 +34,7 @@ function fill({ run, driver }: Nodes, node: string, on: boolean): Promise<unknow
 async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
   for (const node of nodes.without(['stopped'], step.nodes)) {
     const proof = await fill(nodes, node, true);
-    // A driver may be unable to write the files with which it starts a node.
-    nodes.begins({ fault: name, nodes: [node], text: 'its disk is full', effect: 'unreliable', cannotStart: true });
+    nodes.begins({ fault: name, nodes: [node], text: 'its disk is full', effect: 'unreliable' });
     nodes.proves(name, [node], proof);
   }
 }
@@ -119,7 +118,7 @@ function withoutTheOthers(driver: Store): readonly StoreGoal[] {
   return [
     {
       ...survives(name, 'disk-full-survivors-idle', 'only nodes whose disks were full go on, idle', write, ...steps),
-      isExtra: true,
+      isOptional: true,
     },
     {
       ...survives(
@@ -172,6 +171,7 @@ export const diskFull: Fault = {
       weight: 2,
       hits: 'any',
       endedBy: 'make-room',
+      ending: fc.record({ patient: fc.boolean() }, { requiredKeys: [] }),
       describe: (nodes) => `fill the disk of ${nodes}`,
       apply,
     },

@@ -9,6 +9,7 @@ import type { AnyMembers, Members } from '../../../../model/util/schema.ts';
 import type { Equipment, Machine } from '../../../host/machine.ts';
 import type { NamedFault } from '../../scenarios/faultSelection.ts';
 import type { Cluster, EndedFault } from '../cluster/cluster.ts';
+import type { Nodes } from '../cluster/nodes.ts';
 import type { MachineFaults, Store } from '../driver/store.ts';
 import type { StoreGoal } from '../goals/shorthands.ts';
 import type { FaultStep } from '../goals/step.ts';
@@ -30,6 +31,12 @@ export interface Action<Parameters extends object = object> {
   readonly hits: 'one' | 'some' | 'any';
   /** The step that ends what it has begun: an action on the same nodes, or `heal`. Absent if it ends by itself. */
   readonly endedBy?: string;
+  /** How random scenarios draw the parameters of that step, if it has any. */
+  readonly ending?: fc.Arbitrary<object>;
+  /** Whether a store works on under it, so that it can last for a whole random scenario beside the other faults. */
+  readonly isBackground?: boolean;
+  /** Whether it repeats its fault many times, which only the random scenarios of a simulation do. */
+  readonly isCrashLoop?: boolean;
   /** How fixtures store its parameters, and how random scenarios draw them. */
   readonly parameters?: {
     readonly schema: Members<Parameters> & AnyMembers;
@@ -70,8 +77,8 @@ export interface Fault extends NamedFault, EndedFault {
   /** Completes "the leader ..." in the table of a report, also for several nodes. Without it, the fault has no row. */
   readonly incident?: string;
   /**
-   * How many nodes it can hit at once. The report names the targets within that reach which it has not hit. If its first
-   * action outlasts the step, `grid.ts` brings it to each of them, under load and idle.
+   * How many nodes it can hit at once. The report names the targets within that reach which it has not hit. Random
+   * scenarios are steered to each of them, under load and idle.
    */
   readonly reach?: 'minority' | 'all';
   readonly needs: readonly (keyof Store)[];
@@ -90,4 +97,24 @@ export interface Fault extends NamedFault, EndedFault {
    * it is the only one for which the verdict on a sharded store waits.
    */
   goals?(driver: Store): readonly StoreGoal[];
+}
+
+/** The members of a fault that real processes cannot have. */
+export const onlySimulated = {
+  appliesTo: ({ isSimulated }) => isSimulated === true,
+  misplaced: 'only a simulation has it; add --simulate',
+} satisfies Partial<Fault>;
+
+/** The action that ends a fault wherever it is in force, if it has hit one of the step's nodes. */
+export function endingAction(name: string, fault: string, what: string, end: (nodes: Nodes) => Promise<void>): Action {
+  return {
+    name,
+    description: `Ends ${what}, if one of these nodes is hit.`,
+    weight: 0,
+    hits: 'any',
+    describe: () => `end ${what}`,
+    async apply(step, { nodes }) {
+      if (nodes.outages.under(fault).some((node) => step.nodes.includes(node))) await end(nodes);
+    },
+  };
 }

@@ -1,5 +1,7 @@
 /** Lists all faults that the kit can inject into a store. */
 
+import { diskError, slowDisk } from './badDisk.ts';
+import { clock } from './clock.ts';
 import { corruption } from './corruption.ts';
 import { crash } from './crash.ts';
 import { crashPoints } from './crashPoints.ts';
@@ -8,6 +10,7 @@ import { emptyDisk } from './emptyDisk.ts';
 import type { Fault } from './fault.ts';
 import { firstStart } from './firstStart.ts';
 import { freeze } from './freeze.ts';
+import { delay, reset } from './lateLinks.ts';
 import { partition } from './partition.ts';
 import { power } from './power.ts';
 import { recreate } from './recreate.ts';
@@ -28,6 +31,11 @@ export const faults: readonly Fault[] = [
   rollingRestart,
   firstStart,
   crashPoints,
+  delay,
+  reset,
+  slowDisk,
+  diskError,
+  clock,
 ];
 
 /**
@@ -37,3 +45,10 @@ export const faults: readonly Fault[] = [
 export function faultsFor(hasPlacement: boolean): readonly Fault[] {
   return faults.filter(({ title }) => title !== undefined || !hasPlacement);
 }
+
+/** The faults under which a node stores nothing, each with the words for that. */
+export const absences: ReadonlyMap<string, string> = new Map([
+  [crash.name, 'down'],
+  [freeze.name, 'frozen'],
+  [partition.name, 'cut off'],
+]);

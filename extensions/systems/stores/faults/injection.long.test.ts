@@ -8,6 +8,7 @@ import { check } from '../../testing/verdicts.ts';
 import { FAULT as CRASH_POINTS } from '../crashPoints/step.ts';
 import type { Store } from '../driver/store.ts';
 import { plain } from '../kind.ts';
+import { onlySimulated } from './fault.ts';
 import { faults } from './index.ts';
 
 const design: Design = {
@@ -26,9 +27,12 @@ const design: Design = {
 /** The same store, with a driver that declares no quorum. */
 const asPlain = (driver: Store): Store => Object(membersIn(plain, driver));
 
-/** The mutants of crash points need real files, and are in `crashPoints/libraries.long.test.ts`. */
+/**
+ * The mutants of crash points need real files, and are in `crashPoints/libraries.long.test.ts`. No driver injects the faults
+ * of a simulation, and `runner/simulated/simulated.long.test.ts` shows their effect by the bugs that they find.
+ */
 const injections = faults
-  .filter(({ name }) => name !== CRASH_POINTS)
+  .filter(({ name, appliesTo }) => name !== CRASH_POINTS && appliesTo !== onlySimulated.appliesTo)
   .map(({ name, title, needs: [method = 'stop'] }) => ({ name, method, nemesis: title ? name : 'none' }));
 
 describe.each([

@@ -11,7 +11,7 @@ import type { Link } from '../../history/events.ts';
 import type { Nodes } from '../cluster/nodes.ts';
 import { asReplicated, asSharded, replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
-import { stepsOf, survives } from '../goals/goals.ts';
+import { extra, stepsOf, survives } from '../goals/goals.ts';
 import {
   awaitAnswer,
   countCopies,
@@ -26,6 +26,7 @@ import {
   write,
   writers,
 } from '../goals/shorthands.ts';
+import { wordsFor } from '../goals/step.ts';
 import { isLeaderless, toleratedOutages } from '../state/quorum.ts';
 import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
@@ -138,6 +139,22 @@ function outvotedLeader(driver: Store): readonly StoreGoal[] {
   ];
 }
 
+/**
+ * Each shape begins in a calm, so that the node is fit to lead when it campaigns. The others then take a write, and what
+ * was held back arrives afterwards. Only a simulation can afford them all.
+ */
+function calmCuts(driver: Store): readonly StoreGoal[] {
+  if (!driver.isSimulated || replicationOf(driver).leader === undefined) return [];
+  const wait = { do: 'wait', ms: durations.simulation.electionMs(driver.settleMs) } as const;
+  return ways.flatMap((how) =>
+    ['follower1', 'leader'].map((role) => {
+      const title = `in a calm, ${wordsFor(role)} is ${words[how]}`;
+      const steps = [write, cut(how, role), wait, write, stepsOf(reconnect.name)(role), wait];
+      return extra(survives(name, `partition-calm-${how}-${role}`, title, ...steps));
+    }),
+  );
+}
+
 function goals(driver: Store): readonly StoreGoal[] {
   if (driver.nodes.length === 1 || asSharded(driver)?.replicas === 1) return [];
   const replicated = asReplicated(driver);
@@ -165,6 +182,7 @@ function goals(driver: Store): readonly StoreGoal[] {
     ...(replicated ? outvotedLeader(replicated) : []),
     ...(driver.nodes.length > 2 ? [bridged] : []),
     survives(name, 'partition-one-way', 'a link fails in one direction', ...oneWay),
+    ...calmCuts(driver),
   ];
 }
 

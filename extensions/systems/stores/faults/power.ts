@@ -18,19 +18,37 @@ import {
   writers,
 } from '../goals/shorthands.ts';
 import { isDynamic, toleratedOutages } from '../state/quorum.ts';
-import type { Cluster, Fault, FaultStep, Supply } from './fault.ts';
+import { aimedGoals, aimParameters, awaitAim, describeAim, type StrikeMoment } from './amid.ts';
+import { crashLoop } from './crashLoop.ts';
+import type { Action, Cluster, Fault, FaultStep, Supply } from './fault.ts';
 
 const name = 'power';
 const cut = stepsOf(name);
 
-async function apply(step: FaultStep, { nodes }: Cluster): Promise<void> {
-  const hit = nodes.without(['stopped'], step.nodes);
+async function apply(step: FaultStep & StrikeMoment, cluster: Cluster): Promise<void> {
+  if (step.amid) await awaitAim(step, cluster);
+  await switchOff(step.nodes, cluster);
+}
+
+async function switchOff(chosen: readonly string[], { nodes }: Cluster): Promise<void> {
+  const hit = nodes.without(['stopped'], chosen);
   if (hit.length === 0) return;
   await nodes.resume(hit);
   const proof = await nodes.run.call({ method: 'cutPower', args: [hit] }, () => nodes.driver.cutPower?.(hit));
   await nodes.stop(hit, name, 'lost power');
   nodes.proves(name, hit, proof);
 }
+
+const action: Action<StrikeMoment> = {
+  name,
+  description: 'Cuts the power of nodes at one instant. They stay stopped.',
+  weight: 5,
+  hits: 'any',
+  endedBy: 'start',
+  parameters: aimParameters,
+  describe: (nodes, aim) => `cut the power of ${nodes}${describeAim(aim)}`,
+  apply,
+};
 
 const supply: Supply = {
   equipment: 'disks',
@@ -64,30 +82,21 @@ function goals(driver: Store): readonly StoreGoal[] {
     ...(canFailOver
       ? [survives(name, 'power-followers-return', 'only the followers return from a power loss', ...withoutLeader)]
       : []),
+    ...aimedGoals(name, name, driver),
   ];
 }
 
 /** Nodes die at one instant, and what they have not synced is gone. */
 export const power: Fault = {
   name,
-  title: 'power loss on real disks',
+  title: 'power loss of running nodes',
   state: 'down after a power loss',
   incident: 'lost power',
   reach: 'all',
   needs: ['cutPower'],
-  // Such a node could not be started again until its disk has room.
+  // The proof of a power loss needs room for a test write.
   conflicts: ['disk-full'],
   supply,
-  actions: [
-    {
-      name,
-      description: 'Cuts the power of nodes at one instant. They stay stopped.',
-      weight: 5,
-      hits: 'any',
-      endedBy: 'start',
-      describe: (nodes) => `cut the power of ${nodes}`,
-      apply,
-    },
-  ],
+  actions: [action, crashLoop('power-loop', 'switch off', 3, switchOff)],
   goals,
 };

@@ -7,7 +7,6 @@ import * as fc from 'fast-check';
 import type { AnyMembers, SchemaOf } from '../../../../model/util/schema.ts';
 import type { Violation } from '../../history/checker.ts';
 import type { Step } from '../../scenarios/check.ts';
-import type { DrawnScenario } from '../../scenarios/kind.ts';
 import { FREE_THE_LOCK, isLibrary, namesLock } from '../driver/library.ts';
 import type { Store } from '../driver/store.ts';
 import type { Action, Blame, Cluster, Fault, FaultStep } from './fault.ts';
@@ -75,35 +74,7 @@ export function randomStep(
 
 /** The actions that random scenarios mix. */
 export function mixedActions(offered: readonly Fault[]): readonly Action[] {
-  return offered.flatMap(({ actions, aloneAtRandom }) => (aloneAtRandom ? [] : actions));
-}
-
-/** Lets one random scenario in four end with a step that nothing can follow, if any fault has one. */
-export function withLastSteps<S extends Step>(
-  mixed: fc.Arbitrary<DrawnScenario<S>>,
-  offered: readonly Fault[],
-  driver: Store,
-  length: number,
-): fc.Arbitrary<DrawnScenario<S | FaultStep>> {
-  const lastSteps = offered.flatMap((fault) => fault.lastAtRandom?.(driver) ?? []);
-  if (lastSteps.length === 0) return mixed;
-  const ended = fc
-    .tuple(mixed, fc.oneof(...lastSteps))
-    .map(([drawn, last]) => ({ ...drawn, steps: [...drawn.steps.slice(0, length - 1), last] }));
-  return fc.oneof({ weight: 3, arbitrary: mixed }, { weight: 1, arbitrary: ended });
-}
-
-/** Gives two thirds of the random scenarios to the faults that run alone, if there are any. */
-export function besideLoneFaults<S extends Step>(
-  mixed: fc.Arbitrary<DrawnScenario<S>>,
-  offered: readonly Fault[],
-  driver: Store,
-): fc.Arbitrary<DrawnScenario<S | FaultStep>> {
-  const lone = offered.flatMap((fault) => fault.aloneAtRandom?.(driver) ?? []);
-  return lone.length === 0
-    ? mixed
-    : fc.oneof(
-        { weight: 1, arbitrary: mixed },
-        { weight: 2, arbitrary: fc.oneof(...lone).map((step) => ({ steps: [step] })) },
-      );
+  return offered.flatMap(({ actions, aloneAtRandom }) =>
+    aloneAtRandom ? [] : actions.filter((each) => !each.isCrashLoop),
+  );
 }

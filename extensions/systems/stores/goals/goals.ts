@@ -3,23 +3,24 @@
  * situation that it must bring about, such as "the fault took effect", before its properties may pass.
  */
 
+import type { Situation } from '../../../../engine/search/index.ts';
 import type { FixedGoal, Step } from '../../scenarios/check.ts';
 import { fixedScenario } from '../../scenarios/fixedScenario.ts';
 import type { FaultStep } from './step.ts';
 
 /** The situation that the driver or the machine has proven a fault. */
-export function tookEffect(fault: string): string {
-  return `the fault ${fault} took effect`;
+export function tookEffect(fault: string): Situation {
+  return { id: `tookEffect/${fault}`, text: `the fault ${fault} took effect` };
 }
 
 /** The situation that a fault was recorded, with or without a proof. */
-export function wasInForce(fault: string): string {
-  return `a node had the fault ${fault}`;
+export function wasInForce(fault: string): Situation {
+  return { id: `inForce/${fault}`, text: `a node had the fault ${fault}` };
 }
 
 /** The situation that the system has run into a fault, which it may escape, as by space that it has set aside. */
-export function wasMet(fault: string): string {
-  return `a write went unacknowledged or a server exited under the fault ${fault} alone`;
+export function wasMet(fault: string): Situation {
+  return { id: `felt/${fault}`, text: `a write went unacknowledged or a server exited under the fault ${fault} alone` };
 }
 
 /** Makes the steps of an action, with these parameters. */

@@ -25,8 +25,10 @@ export interface FaultStep {
 
 /** The steps that any store can take, or one with a quorum. */
 export type OwnStep =
-  | { readonly do: 'write' | 'read'; readonly patient?: boolean }
-  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' | 'compact' }
+  | { readonly do: 'write'; readonly patient?: boolean; readonly count?: number }
+  | { readonly do: 'read'; readonly patient?: boolean }
+  | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' }
+  | { readonly do: 'compact'; readonly ms?: number }
   | { readonly do: 'awaitAnswer' | 'findWorstLoss' | 'deleteAll' }
   | { readonly do: 'outlast'; readonly writes?: number }
   | { readonly do: 'startTransactions'; readonly contend?: boolean }

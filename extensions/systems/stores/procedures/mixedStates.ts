@@ -13,13 +13,18 @@ import { isLazy } from '../state/quorum.ts';
 
 /** The states of one cluster between the steps of a procedure. */
 export class MixedStates {
+  private readonly driver: Store;
+  private readonly run: Run;
+  private readonly cluster: Cluster;
+  private readonly onLeftOut: (text: string) => void;
+
   /** @param onLeftOut gets a sentence about the nodes whose copies are not compared. */
-  constructor(
-    private readonly driver: Store,
-    private readonly run: Run,
-    private readonly cluster: Cluster,
-    private readonly onLeftOut: (text: string) => void,
-  ) {}
+  constructor(driver: Store, run: Run, cluster: Cluster, onLeftOut: (text: string) => void) {
+    this.driver = driver;
+    this.run = run;
+    this.cluster = cluster;
+    this.onLeftOut = onLeftOut;
+  }
 
   /** Records what a step is about to do to the nodes. */
   expect(step: ProcedureStep): void {

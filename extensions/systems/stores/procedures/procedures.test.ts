@@ -235,7 +235,7 @@ test('a moment that only random scenarios meet is found and shrunk', long, async
       },
     ],
   });
-  const result = await onPair(runbook, { ...all, runs: 10, shrinkExecutions: 60 });
+  const result = await onPair(runbook, { ...all, runs: 60, shrinkExecutions: 60 });
   const steps = result.findings[0]?.scenario.steps ?? [];
   expect(steps).toContainEqual({ do: 'killCommand' });
   const moment = Number(steps.flatMap((step) => (step.do === 'runProcedure' && 'ms' in step ? step.ms : []))[0]);

@@ -28,6 +28,12 @@ class Mistake extends DriverError {
 
 /** One procedure on one cluster. */
 export class Rehearsal {
+  private readonly name: string;
+  private readonly procedure: Procedure;
+  private readonly driver: Store;
+  private readonly run: Run;
+  private readonly cluster: Cluster;
+  private readonly look: () => Promise<unknown>;
   /** The index of the step that is under way, or is next. */
   #at = 0;
   /** The index of the step that has begun last. */
@@ -43,13 +49,19 @@ export class Rehearsal {
 
   /** @param look is called again and again while a step is awaited. */
   constructor(
-    private readonly name: string,
-    private readonly procedure: Procedure,
-    private readonly driver: Store,
-    private readonly run: Run,
-    private readonly cluster: Cluster,
-    private readonly look: () => Promise<unknown>,
+    name: string,
+    procedure: Procedure,
+    driver: Store,
+    run: Run,
+    cluster: Cluster,
+    look: () => Promise<unknown>,
   ) {
+    this.name = name;
+    this.procedure = procedure;
+    this.driver = driver;
+    this.run = run;
+    this.cluster = cluster;
+    this.look = look;
     this.#progress = run.view(ProcedureProgress);
     this.#states = new MixedStates(driver, run, cluster, (text) => this.#tell('left out', text));
   }

@@ -1,9 +1,10 @@
 /** Makes the scenarios of a driver's procedures: each undisturbed, and then interrupted in each of its steps. */
 
 import * as fc from 'fast-check';
+import type { Situation } from '../../../../engine/search/index.ts';
 import { durations } from '../../../host/durations.ts';
 import { offeredBy } from '../../scenarios/faultSelection.ts';
-import type { DrawnScenario } from '../../scenarios/kind.ts';
+import type { Interruption, Operation } from '../../scenarios/repertoire.ts';
 import { changedBy, type Procedure, type ProcedureStep } from '../driver/procedures.ts';
 import type { Store } from '../driver/store.ts';
 import { crash } from '../faults/crash.ts';
@@ -25,8 +26,8 @@ const verbs = new Map([
 ]);
 
 /** The situation that something has shown a procedure to have done its work. */
-export function hadEffect(name: string): string {
-  return `the procedure ${name} had an effect`;
+export function hadEffect(name: string): Situation {
+  return { id: `hadEffect/${name}`, text: `the procedure ${name} had an effect` };
 }
 
 /** The id of the scenario that runs a procedure without any fault. */
@@ -35,8 +36,8 @@ export function undisturbedId(name: string): string {
 }
 
 /** The situation that a procedure was interrupted. A command may be too brief to be killed. */
-export function wasInterrupted(name: string): string {
-  return `the procedure ${name} was interrupted`;
+export function wasInterrupted(name: string): Situation {
+  return { id: `interrupted/${name}`, text: `the procedure ${name} was interrupted` };
 }
 
 function propertiesOf({ readNode }: Store): readonly string[] {
@@ -44,10 +45,10 @@ function propertiesOf({ readNode }: Store): readonly string[] {
 }
 
 /** The actions of the faults that this driver offers, each with its words. */
-function faultsOn(driver: Store): readonly { readonly action: string; readonly verb: string }[] {
+function faultsOn(driver: Store): readonly Readonly<Record<'fault' | 'action' | 'verb', string>>[] {
   return offeredBy(driver, [...verbs.keys()])
     .filter((fault) => fault !== partition || driver.nodes.length > 1)
-    .map((fault) => ({ action: fault.actions[0]?.name ?? '', verb: verbs.get(fault) ?? '' }));
+    .map((fault) => ({ fault: fault.name, action: fault.actions[0]?.name ?? '', verb: verbs.get(fault) ?? '' }));
 }
 
 /** The nodes that take part in a step, and are still there by then. */
@@ -109,27 +110,47 @@ export function procedureGoals(driver: Store): readonly StoreGoal[] {
   return [...undisturbed, ...all.flatMap(([name, procedure]) => interruptionGoals(name, procedure, driver))];
 }
 
-function randomInterruption(name: string, procedure: Procedure, index: number, driver: Store) {
+/** A runbook says how to recover from one node that crashes, freezes or is cut off, and so gets no other fault in its midst. */
+function interruptionsOf(name: string, procedure: Procedure, index: number, driver: Store) {
   const moment = fc.nat(LATEST_MOMENT_BITS).chain((bits) => fc.nat(2 ** bits));
   const outage = fc.nat(Math.min(driver.settleMs, durations.outages.longestWaitMs));
-  const faults = faultsOn(driver).map(({ action }) =>
-    fc.constantFrom(...partiesTo(procedure, index, driver)).map((node): StoreStep => ({ do: action, nodes: [node] })),
+  const by = (fault: string, step: fc.Arbitrary<StoreStep>): Interruption<StoreStep> => ({
+    operation: 'procedure',
+    fault,
+    variant: `${name} ${index}`,
+    weight: 3 / procedure.steps.length,
+    isFirst: true,
+    steps: fc
+      .tuple(moment, step, outage)
+      .map(([ms, drawn, lastingMs]) => interrupted(name, index, ms, [drawn, wait(lastingMs)])),
+  });
+  const party = fc.constantFrom(...partiesTo(procedure, index, driver));
+  const ofFaults = faultsOn(driver).map(({ fault, action }) =>
+    by(
+      fault,
+      party.map((node) => ({ do: action, nodes: [node] })),
+    ),
   );
-  const kill = canBeKilled(procedure.steps[index], driver) ? [fc.constant<StoreStep>({ do: 'killCommand' })] : [];
-  return fc
-    .tuple(moment, fc.oneof(...faults, ...kill), outage)
-    .map(([ms, by, lastingMs]) => ({ steps: interrupted(name, index, ms, [by, { do: 'wait', ms: lastingMs }]) }));
+  // Histories record a command that is killed as no fault of its own.
+  const kill = by(crash.name, fc.constant({ do: 'killCommand' }));
+  return canBeKilled(procedure.steps[index], driver) ? [...ofFaults, kill] : ofFaults;
 }
 
-/** Gives three quarters of the random scenarios to interrupted procedures, if the driver has any. */
-export function besideProcedures(
-  others: fc.Arbitrary<DrawnScenario<StoreStep>>,
-  driver: Store,
-): fc.Arbitrary<DrawnScenario<StoreStep>> {
-  const all = Object.entries(driver.procedures ?? {}).flatMap(([name, procedure]) =>
-    procedure.steps.map((_, index) => randomInterruption(name, procedure, index, driver)),
+/** For random scenarios: each step of each procedure, with a fault at any moment. A cluster sees only one procedure. */
+export function interruptedProcedures(driver: Store): readonly Interruption<StoreStep>[] {
+  return Object.entries(driver.procedures ?? {}).flatMap(([name, procedure]) =>
+    procedure.steps.flatMap((_, index) => interruptionsOf(name, procedure, index, driver)),
   );
-  return all.length === 0
-    ? others
-    : fc.oneof({ weight: 1, arbitrary: others }, { weight: 3, arbitrary: fc.oneof(...all) });
+}
+
+/** For random scenarios: each procedure as a whole, with a crash right after it. That loses what it has changed only in memory. */
+export function wholeProcedures(driver: Store): readonly Operation<StoreStep>[] {
+  return Object.keys(driver.procedures ?? {}).map((name) => ({
+    name: 'procedure',
+    variant: name,
+    weight: 0.25,
+    place: 'first',
+    meets: (fault) => fault.name === crash.name,
+    steps: () => fc.constant([{ do: 'runProcedure', name }]),
+  }));
 }

@@ -62,15 +62,19 @@ export function earlierMoments(step: RehearsalStep): readonly RehearsalStep[] {
 
 /** Takes these steps on one open store. */
 export class RehearsalSteps {
+  private readonly driver: Store;
+  private readonly run: Run;
+  private readonly cluster: Cluster;
+  private readonly look: () => Promise<unknown>;
   #rehearsal: Rehearsal | undefined;
 
   /** @param look is called again and again while a step of the procedure is awaited. */
-  constructor(
-    private readonly driver: Store,
-    private readonly run: Run,
-    private readonly cluster: Cluster,
-    private readonly look: () => Promise<unknown>,
-  ) {}
+  constructor(driver: Store, run: Run, cluster: Cluster, look: () => Promise<unknown>) {
+    this.driver = driver;
+    this.run = run;
+    this.cluster = cluster;
+    this.look = look;
+  }
 
   async apply(step: RehearsalStep): Promise<void> {
     const { driver, run, cluster } = this;

@@ -4,7 +4,7 @@ import { countOf } from '../../../../model/util/lists.ts';
 import { referenceWriteRules } from '../../../../model/writeQuorum/rules.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import type { Data } from './data.ts';
-import type { Dataset, Write } from './dataset.ts';
+import type { Dataset, Readout, Write } from './dataset.ts';
 import type { Layout } from './layout.ts';
 
 /**
@@ -50,7 +50,18 @@ export function shortfallIn(set: Dataset, driver: Sharded, layout: Layout, since
   if (driver.readNode === undefined || !layout.placement.isComplete) return [];
   const copies = layout.holders.map((node) => set.copy(node));
   const isShort = (write: Write): boolean =>
-    countOf(copies, (copy) => copy.shows(write)) < driver.replicas ||
-    copies.some((copy) => copy.held.has(write.key) && !copy.shows(write));
-  return set.due.filter((write) => set.lastDue(write.key, since) === write && isShort(write));
+    countWith(write, copies) < driver.replicas || copies.some((copy) => copy.held.has(write.key) && !copy.shows(write));
+  return set.due.filter((write) => set.lastDue(write.key, since).includes(write) && isShort(write));
+}
+
+/**
+ * How many of these copies show a write. Replicas must agree on the order of overlapping writes. So if one holds this
+ * write, and all others of its key are acknowledged or refused, no other counts in its place.
+ */
+export function countWith(write: Write, copies: readonly Readout[]): number {
+  const holders = countOf(copies, ({ held }) => held.get(write.key) === write);
+  const writes = write.isContended && holders > 0 ? (copies[0]?.dataset.writesOf(write.key) ?? []) : [];
+  const isSettled = ({ answer, due }: Write): boolean =>
+    answer === 'failed' || (answer === 'ok' && copies.every(({ called }) => due < called));
+  return writes.length > 0 && writes.every(isSettled) ? holders : countOf(copies, (copy) => copy.shows(write));
 }

@@ -26,6 +26,7 @@ export interface Gap {
 
 /** The writes and reads of a history, in all workloads of its driver. */
 export class Data implements View {
+  private readonly context: CheckContext;
   readonly ids = new Dataset(ids);
   readonly sets: readonly Dataset[];
   /** The values that the application has fetched. */
@@ -50,7 +51,8 @@ export class Data implements View {
   readonly #pending = new Map<number, readonly [Dataset, Write]>();
   readonly #nodeFetches = new Map<string, Fetches>();
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     const offered = workloads.filter(({ needs }) => needs.every((name) => context.header.methods.includes(name)));
     this.sets = offered.map((workload) => (workload === ids ? this.ids : new Dataset(workload)));
   }
@@ -136,6 +138,9 @@ export class Data implements View {
     const { header, step } = this.context;
     if (header.driver.monotonicReads === true)
       for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line, reply.atMs);
+    // On one of several nodes, a write that was read may still lose to an older one, or win against a newer one.
+    if (this.#hasOneNode) for (const write of added) write.applied = Math.min(write.applied, line);
+    if (header.driver.staleReads !== true) set.orderBy(copy);
     if (!this.#looksForGap) return;
     const writes = copy.lacks();
     if (writes.length > 0) this.gap = { copy, writes, line, step };
@@ -148,6 +153,11 @@ export class Data implements View {
     this.fetched = fetch;
     if (this.#looksForGap && state === 'absent' && write.due < called && write.excuse === undefined)
       this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };
+  }
+
+  get #hasOneNode(): boolean {
+    const { driver, methods } = this.context.header;
+    return Array.isArray(driver.nodes) && driver.nodes.length === 1 && !methods.includes('addNode');
   }
 
   get #looksForGap(): boolean {

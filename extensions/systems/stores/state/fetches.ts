@@ -17,6 +17,7 @@ export interface Fetch {
 
 /** Follows the fetches of one reader in one history. It keeps only the ids that are in trouble. */
 export class Fetches {
+  private readonly ids: Dataset;
   /** How many calls have brought the right value. */
   intact = 0;
   /** The ids whose latest answer was not their value. */
@@ -26,7 +27,9 @@ export class Fetches {
   /** For each id that was asked for and has had no answer since, the line of the latest call. */
   readonly #waiting = new Map<Write, number>();
 
-  constructor(private readonly ids: Dataset) {}
+  constructor(ids: Dataset) {
+    this.ids = ids;
+  }
 
   ask(call: Call, line: number): void {
     this.#waiting.set(this.#writeOf(call), line);

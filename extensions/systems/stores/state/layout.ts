@@ -40,6 +40,7 @@ export function isSettled(event: HistoryEvent): boolean {
 
 /** Where the replicas are and which are being copied, by the latest listings. An answer without a value repeats the last. */
 export class Layout implements View {
+  private readonly context: CheckContext;
   readonly nodes: readonly string[];
   /** The replicas as the driver has listed them. */
   listed: readonly Replica[] = [];
@@ -65,7 +66,8 @@ export class Layout implements View {
   readonly #outages: Outages;
   readonly #left: ReadonlySet<string>;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     const { replicas, spread = 1, settleMs } = context.header.driver;
     this.nodes = context.view(Outages).members;
     this.#promised = { replicas: Number(replicas), spread: Number(spread) };

@@ -3,7 +3,8 @@
  * the kit has counted its losses, reads need not show the writes that the budget lets it take.
  */
 
-import { grouped } from '../../../../model/util/lists.ts';
+import type { LossExtent } from '../../../../engine/search/index.ts';
+import { countOf, grouped } from '../../../../model/util/lists.ts';
 import { durations } from '../../../host/durations.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import type { FaultEvent, HistoryEvent } from '../../history/events.ts';
@@ -63,8 +64,10 @@ export interface Loss {
   readonly writes: readonly Write[];
   /** From the oldest of them to the fault, or to the newest of them if that is later. */
   readonly spanMs: number;
-  /** Whether all data has gone with them, including some that the store had saved. */
-  readonly isDeletionOfAll?: boolean;
+  /** How much of the data has gone with them. */
+  readonly extent?: LossExtent;
+  /** Whether most writes between the oldest of them and the fault have stayed, so that they are not the latest ones. */
+  readonly isScattered?: boolean;
 }
 
 /**
@@ -157,11 +160,19 @@ export class Losses implements View {
     const inOrder = writes.toSorted((one, other) => one.due - other.due);
     const byCause = grouped(inOrder, (write) => this.#causeOf(write) ?? 'no fault');
     const isPowerLoss = this.strikes.some(({ fault }) => fault === POWER);
-    const isDeletionOfAll = this.#saved.areAllGone(writes, isPowerLoss, this.strikes.at(-1)?.line);
+    const extent = this.#saved.extentOf(writes, isPowerLoss, this.strikes.at(-1)?.line);
     return [...byCause].map(([cause, own]) => ({
       ...lossBy(cause === 'no fault' ? undefined : cause, own),
-      ...(isDeletionOfAll && { isDeletionOfAll }),
+      extent,
+      ...(cause !== 'no fault' && this.#isScattered(cause, own) && { isScattered: true }),
     }));
+  }
+
+  #isScattered({ atMs }: Strike, lost: readonly Write[]): boolean {
+    const { ids } = this.#data;
+    const fromMs = lost[0]?.dueMs ?? atMs;
+    const between = ids.due.filter(({ dueMs }) => dueMs > fromMs && dueMs < atMs);
+    return 2 * countOf(between, (write) => ids.copy().shows(write)) > between.length;
   }
 
   /** The next fault if the write is within its budget. Otherwise one that was in force, the next, or else the last. */

@@ -10,6 +10,7 @@ export const asMembers = answerOf('members', record({ nodes: texts, started: tex
 
 /** Which nodes a cluster has and which of them leads, as its history shows it. */
 export class Membership implements View {
+  private readonly context: CheckContext;
   /** Those of the driver and those that have joined, without those that have left. The list changes in place. */
   readonly nodes: string[];
   /** A node has left from the call that removes it, since its server may end at any time after that. */
@@ -25,7 +26,8 @@ export class Membership implements View {
   /** The driver's latest answer about the leader. */
   named: { readonly node: unknown; readonly line: number } = { node: undefined, line: 0 };
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     const { driver, methods } = context.header;
     this.nodes = [driver.nodes].flat().map(String);
     this.hasLeader = driver.fixedLeader !== undefined || methods.includes('leader');

@@ -13,16 +13,14 @@ export interface Outage {
   readonly fault: string;
   /** Undefined if the node must go on working. */
   readonly effect: Effect | undefined;
-  readonly cannotStart: boolean;
   readonly line: number;
 }
 
 /** One fault on some links. */
 export type LinkFault = FaultEvent & HistoryEvent & { readonly line: number };
 
-function outageOf({ fault, effect, cannotStart = false }: FaultEvent, node: string, line: number): Outage {
-  if (effect === 'impaired') return { node, fault, effect: 'unreliable', cannotStart: true, line };
-  return { node, fault, effect, cannotStart, line };
+function outageOf({ fault, effect }: FaultEvent, node: string, line: number): Outage {
+  return { node, fault, effect: effect === 'impaired' ? 'unreliable' : effect, line };
 }
 
 /** Tells checkers what faults do, so that they need not know the faults themselves. */

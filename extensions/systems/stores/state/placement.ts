@@ -4,6 +4,9 @@ import type { Replica } from '../driver/sharded.ts';
 
 /** Where the replicas are at one moment, and what follows from that. */
 export class Placement {
+  private readonly promised: { readonly replicas: number; readonly spread: number };
+  readonly nodes: readonly string[];
+  readonly shards: readonly string[];
   /** The shards with too few complete replicas. */
   readonly degraded: readonly string[];
   readonly #byShard: ReadonlyMap<string, readonly Replica[]>;
@@ -13,11 +16,14 @@ export class Placement {
    * @param shards all that were ever listed.
    */
   constructor(
-    private readonly promised: { readonly replicas: number; readonly spread: number },
-    readonly nodes: readonly string[],
-    readonly shards: readonly string[],
+    promised: { readonly replicas: number; readonly spread: number },
+    nodes: readonly string[],
+    shards: readonly string[],
     listed: readonly Replica[],
   ) {
+    this.promised = promised;
+    this.nodes = nodes;
+    this.shards = shards;
     this.#byShard = grouped(listed, ({ node, shard }) => (nodes.includes(node) ? shard : undefined));
     this.degraded = shards.filter((shard) => this.holders(shard).length < promised.replicas);
   }

@@ -157,6 +157,6 @@ export function longestOutageMs({ writeTimeoutMs, settleMs }: Store): number {
 }
 
 /** How long a node is away in a long outage. */
-export function longOutageMs({ outageMs, settleMs }: Store): number {
-  return outageMs ?? durations.outages.longMs(settleMs);
+export function longOutageMs({ outageMs, settleMs, isSimulated }: Store): number {
+  return outageMs ?? (isSimulated ? durations.simulation : durations.outages).longMs(settleMs);
 }

@@ -12,6 +12,7 @@ import { Stalls } from './stalls.ts';
 
 /** Follows what has happened since the faults last changed. */
 export class Reaction implements View {
+  private readonly context: CheckContext;
   /** Whether the latest faults were at some time {@link isComplete}. It outlives them. */
   wasComplete = false;
   #changed = { line: 0, atMs: 0 };
@@ -28,7 +29,8 @@ export class Reaction implements View {
   readonly #membership: Membership;
   readonly #stalls: Stalls;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#membership = context.view(Membership);

@@ -4,6 +4,8 @@
  * after a crash, but an old one of the second sort loses only its latest writes.
  */
 
+import type { LossExtent } from '../../../../engine/search/index.ts';
+import { countOf } from '../../../../model/util/lists.ts';
 import type { CheckContext, Follower, View } from '../../history/checker.ts';
 import { Data } from './data.ts';
 import type { Write } from './dataset.ts';
@@ -11,6 +13,14 @@ import { Outages } from './outages.ts';
 
 /** The fault that also takes what only the page cache holds. */
 export const POWER = 'power';
+
+/** A store that keeps fewer than one of so many writes has as good as lost them all. */
+const LOST_FOR_EACH_LEFT = 10;
+
+/** The extent of a loss of which only the counts are known. */
+export function extentByCount(lost: number, left: number): LossExtent {
+  return left * LOST_FOR_EACH_LEFT < lost ? 'all' : 'some';
+}
 
 /** The ids that have outlived an outage of all nodes. */
 export class SavedWrites implements View {
@@ -40,15 +50,16 @@ export class SavedWrites implements View {
   };
 
   /**
-   * Whether these lost writes include saved ones, and the application can read nothing from before the last fault.
-   * @param faultLine that of the last fault. Without one, nothing at all may be left.
+   * How much has gone with these lost writes.
+   * @param faultLine that of the last fault. Without one, any write that is left counts.
    */
-  areAllGone(lost: readonly Write[], isPowerLoss: boolean, faultLine = Number.POSITIVE_INFINITY): boolean {
-    const saved = isPowerLoss ? this.#synced : this.#written;
-    if (!lost.some((write) => saved.has(write))) return false;
+  extentOf(lost: readonly Write[], isPowerLoss: boolean, faultLine = Number.POSITIVE_INFINITY): LossExtent {
     const newest = lost.reduce((line, { called }) => Math.max(line, called), faultLine);
     const { held } = this.#data.ids.copy();
-    return held.values().every(({ due }) => due > newest);
+    const left = countOf([...held.values()], ({ due }) => due <= newest);
+    const saved = isPowerLoss ? this.#synced : this.#written;
+    if (lost.some((write) => saved.has(write))) return left === 0 ? 'all saved' : 'some saved';
+    return extentByCount(lost.length, left);
   }
 
   #takeFault(line: number): void {

@@ -138,7 +138,7 @@ export class Stalls implements View {
     const hasHung = this.#hanging.hasHung(write);
     for (const overtaken of this.#hanging.answer(write, atMs)) this.#trouble(overtaken, overtaken.sentMs);
     if (write.answer !== 'ok') {
-      if (this.#mayHaveShards && !hasHung) this.#trouble(write, write.sentMs);
+      if (this.#mayHaveShards && !hasHung && !write.isContended) this.#trouble(write, write.sentMs);
       return;
     }
     if (this.#takesOnlyUpdates) return;

@@ -20,6 +20,7 @@ export interface WithoutLeader {
 
 /** Counts by the application's read if the others serve, and else by their copies. */
 export class Survivors implements View {
+  private readonly context: CheckContext;
   /** The count since the last fault began; undefined if nobody could be read. */
   counted: WithoutLeader | undefined;
   #stoppedLine = 0;
@@ -28,7 +29,8 @@ export class Survivors implements View {
   readonly #outages: Outages;
   readonly #losses: Losses;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#losses = context.view(Losses);

@@ -19,6 +19,7 @@ export interface MissingUpdate {
 
 /** The updates of shared rows since the cluster last came to rest. */
 export class Updates implements View {
+  private readonly context: CheckContext;
   /** In the order in which they were sent. */
   sent: Write[] = [];
   /** Whether a fault has begun or ended since the first of them. */
@@ -26,7 +27,8 @@ export class Updates implements View {
   #hasRested = false;
   readonly #data: Data;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#data = context.view(Data);
   }
 

@@ -6,7 +6,7 @@ import type { Workload } from './workload.ts';
 
 const { livesMs, expiryRoundingMs } = durations.load;
 
-/** Keys that the store removes by itself. Each is written once. */
+/** Keys that the store removes by itself. Each is written once, since stores differ in whether a further write renews its time. */
 export const expiry: Workload = {
   title: 'keys that expire',
   needs: ['writeExpiring', 'readExpiring'],

@@ -9,7 +9,10 @@ import type { Workload } from './workload.ts';
 
 const readMethod = (node: string | undefined): string => (node === undefined ? 'read' : 'readNode');
 
-/** A set of ids that only grows, unless a library is emptied at its end. Every store has it. */
+/**
+ * A set of ids that only grows, unless a library is emptied at its end. Every store has it. No id is written twice, since a
+ * second write would hide the loss of the first; the workload of keys has the overwrites.
+ */
 export const ids: Workload = {
   title: 'writes of new ids',
   needs: [],

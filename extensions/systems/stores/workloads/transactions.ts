@@ -8,6 +8,7 @@ import { wrongAnswer } from '../../history/answers.ts';
 import type { Store } from '../driver/store.ts';
 import type { NextWrite, Wish, Workload } from './workload.ts';
 
+/** A history keeps only the ids of a read, so a torn transaction is told by the count of its rows, which is fixed for that. */
 const ROWS = ['a', 'b', 'c'];
 /** So many transactions in a row share their rows. Further ones would make the rows long. */
 const SHARERS = 16;

@@ -4,29 +4,28 @@
  */
 
 import { createHash } from 'node:crypto';
+import { Draws } from '../../../../adapters/simulator/random/draws.ts';
 import { wrongAnswer } from '../../history/answers.ts';
 import type { Answer, Replicated, Store } from '../driver/store.ts';
+import { largeBoundaries, type Sizes, smallBoundaries, usualBytes } from './sizes.ts';
 
-const USUAL_BYTES = 1000;
-
-/** Of so many values in a row, a few have other lengths. They come early, so that a slow store gets them too. */
+/** Of so many values in a row, a few have other lengths. */
 const ROUND = 32;
-/** Those lengths, by the place in the round. 70,000 is more than 16 bits can count. */
-const otherBytes = new Map([
+/** The first round has these, by the place in it. They come early, so that a slow store gets them too. */
+const firstBytes = new Map([
   [1, 0],
   [2, 1],
   [3, Number.POSITIVE_INFINITY],
-  [11, 70_000],
-  [19, 10_000],
 ]);
+/** In each round, a large boundary is drawn for two places, and a small one for every fourth. */
+const LARGE_PLACES = [3, 11];
+const SMALL_EVERY = 4;
 
 /** What a history keeps of a value that was fetched. */
 export const valueStates = ['intact', 'wrong', 'absent'] as const;
 
 /** One of {@link valueStates}. */
 export type ValueState = (typeof valueStates)[number];
-
-type Sizes = Pick<Store, 'valueBytes' | 'largestValueBytes' | 'valueEvery'>;
 
 /** The place of an id among those with a value, from 0. It is a whole number only for those. */
 function placeOf(id: string, { valueEvery = 1 }: Sizes): number {
@@ -38,13 +37,22 @@ export function hasValue(id: string, store: Store): boolean {
   return store.readValue !== undefined && (store.valueEvery === undefined || Number.isInteger(placeOf(id, store)));
 }
 
+/** Without `largestValueBytes`, a driver is promised that all values of ids have one length. */
+function lengthOf(id: string, sizes: Sizes): number {
+  const { largestValueBytes } = sizes;
+  if (largestValueBytes === undefined) return usualBytes(sizes);
+  const place = placeOf(id, sizes);
+  const first = firstBytes.get(place);
+  if (first !== undefined) return Math.min(first, largestValueBytes);
+  const isLarge = LARGE_PLACES.includes(place % ROUND);
+  if (!isLarge && place % SMALL_EVERY !== 1) return usualBytes(sizes);
+  const boundaries = isLarge ? largeBoundaries(sizes) : smallBoundaries(sizes);
+  return boundaries[new Draws(0, id).integer(0, boundaries.length - 1)] ?? 0;
+}
+
 /** The id, and then ASCII text that hardly compresses, so that the value takes its room on a disk. */
 export function valueFor(id: string, sizes: Sizes): string {
-  const { valueBytes = USUAL_BYTES, largestValueBytes } = sizes;
-  const bytes =
-    largestValueBytes === undefined
-      ? valueBytes
-      : Math.min(otherBytes.get(placeOf(id, sizes) % ROUND) ?? valueBytes, largestValueBytes);
+  const bytes = lengthOf(id, sizes);
   const noise = createHash('shake256', { outputLength: Math.ceil(0.75 * bytes) }).update(id);
   return `${id}:${noise.digest('base64url')}`.slice(0, bytes);
 }

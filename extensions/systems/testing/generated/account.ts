@@ -68,6 +68,7 @@ export function cutOffBy(links: readonly Link[], nodes: readonly string[]): read
 
 /** The account of one open store. The store calls `update` whenever its state has changed. */
 export class TrueAccount {
+  private readonly store: Insight;
   #outages: TrueOutage[] = [];
   /** Those that no outage has been charged with. */
   #acknowledged: readonly Acknowledged[] = [];
@@ -79,7 +80,9 @@ export class TrueAccount {
   #stalledSinceMs: number | undefined;
   #isNormal: (() => boolean) | undefined;
 
-  constructor(private readonly store: Insight) {}
+  constructor(store: Insight) {
+    this.store = store;
+  }
 
   /** The same driver, with its acknowledgements and its faults noted. */
   watching<Driver extends Store>(driver: Driver): Driver {

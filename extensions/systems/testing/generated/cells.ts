@@ -166,13 +166,13 @@ interface Placed {
 }
 
 class Comparison {
+  private readonly table: readonly Incident[];
+  private readonly known: Known;
   readonly #placed: readonly Placed[];
 
-  constructor(
-    private readonly table: readonly Incident[],
-    played: readonly ScenarioRows[],
-    private readonly known: Known,
-  ) {
+  constructor(table: readonly Incident[], played: readonly ScenarioRows[], known: Known) {
+    this.table = table;
+    this.known = known;
     this.#placed = played.flatMap((each) =>
       each.outages.map((outage) => ({ outage, scenario: each.name, titles: titlesFor(outage, each, known.size) })),
     );

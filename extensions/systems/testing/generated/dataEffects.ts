@@ -12,7 +12,7 @@ import { type FlawEffect, mustServe, type Scene } from './effects.ts';
 type Rows = Readonly<Record<string, readonly string[]>>;
 
 /** Whether the kit compares the copies of single nodes. */
-const showsNodes = (design: Design): boolean => design.hasLocalRead && !repairsLazily(design);
+export const showsNodes = (design: Design): boolean => design.hasLocalRead && !repairsLazily(design);
 
 function edited(rows: Rows | undefined, keeps: (id: string, row: string) => boolean): Rows {
   return Object.fromEntries(Object.entries(rows ?? {}).map(([row, ids]) => [row, ids.filter((id) => keeps(id, row))]));

@@ -16,7 +16,10 @@ export interface Design {
   readonly hasValues: boolean;
   /** Whether only some ids have a value, as with a built-in client of a database. */
   readonly hasFewValues?: boolean;
+  /** 200 when absent. */
+  readonly largestValueBytes?: number;
   readonly hasExpiry?: boolean;
+  readonly hasCompaction?: boolean;
   /** `isolated` ones promise to lose no update. */
   readonly transactions?: 'none' | 'atomic' | 'isolated';
   /** Whether the driver cannot cut the power, fill a disk or damage a file, as on a machine without root. */
@@ -60,7 +63,7 @@ function fitted(design: Design): Design {
 
 /** Each layout is as likely as the others. */
 export const designs: fc.Arbitrary<Design> = fc
-  .record<Required<Design>>({
+  .record<Required<Omit<Design, 'largestValueBytes' | 'hasCompaction'>>>({
     layout: fc.constantFrom('fixed leader', 'failover', 'leaderless', 'erasure-coded', 'sharded'),
     size: fc.constantFrom(3, 3, 5),
     repair: fc.constantFrom('at once', 'at once', 'on demand', 'lazily', 'lazily or on demand'),

@@ -57,7 +57,7 @@ function takenAtStrike(scene: Scene, which: 'oldest' | 'newest'): ReadonlySet<st
   const taken = new Set<string>();
   trigger.onStrike = () => {
     for (const id of which === 'oldest' ? acknowledged.slice(0, count) : acknowledged.slice(-count)) taken.add(id);
-    scene.broke();
+    if (taken.size > 0) scene.broke();
   };
   return taken;
 }
@@ -113,7 +113,7 @@ function spoilsValues(spoil: (value: string | Uint8Array | undefined) => string 
       scene.losesForGood(spoiled);
       scene.trigger.onStrike = () => {
         for (const id of valued().slice(-scene.count)) spoiled.add(id);
-        scene.broke();
+        if (spoiled.size > 0) scene.broke();
       };
       return {
         async readValue(id) {
@@ -225,6 +225,9 @@ export const effects = {
       const values = new Map<string, string>();
       const deleted = new Set<string>();
       const back = new Set<string>();
+      /** The puts of each key that are under way or in doubt. They may rightly come after a deletion. */
+      const openPuts = new Map<string, number>();
+      const countPut = (key: string, change: number) => openPuts.set(key, (openPuts.get(key) ?? 0) + change);
       trigger.onStrike = () => {
         for (const key of [...deleted].slice(-count)) back.add(key);
         if (back.size > 0) scene.broke();
@@ -234,11 +237,15 @@ export const effects = {
           values.set(key, value);
           deleted.delete(key);
           back.delete(key);
-          return (await sound.putKey?.(key, value)) ?? 'unknown';
+          countPut(key, 1);
+          const answer = (await sound.putKey?.(key, value)) ?? 'unknown';
+          if (answer !== 'unknown') countPut(key, -1);
+          return answer;
         },
         async deleteKey(key) {
+          const [wasAlone, value] = [!openPuts.get(key), values.get(key)];
           const answer = (await sound.deleteKey?.(key)) ?? 'unknown';
-          if (answer === 'ok') deleted.add(key);
+          if (answer === 'ok' && wasAlone && values.get(key) === value) deleted.add(key);
           return answer;
         },
         readKeys: async (node) => ({
@@ -287,3 +294,53 @@ export const effects = {
     },
   },
 } as const satisfies Record<string, FlawEffect>;
+
+/** The effects that are drawn only with the triggers of `events.ts`, which can strike on one key or before any write. */
+export const eventEffects = {
+  'loses its next writes': {
+    apply(scene) {
+      const mayLose = allowance(scene);
+      const lost = new Set<string>();
+      scene.losesForGood(lost);
+      return {
+        ...listing(scene, (ids) => without(ids, lost)),
+        async write(id, value) {
+          const answer = await scene.sound.write(id, value);
+          if (answer !== 'ok' || !mayLose()) return answer;
+          lost.add(id);
+          scene.broke();
+          return answer;
+        },
+      };
+    },
+  },
+  // The key of the strike, or else the newest, has a value that nobody wrote, until a write that begins later replaces it.
+  'garbles a key': {
+    apply({ sound, trigger, broke }) {
+      const garbled = new Map<string, symbol>();
+      let newest: string | undefined;
+      trigger.onStrike = () => {
+        const key = trigger.key ?? newest;
+        if (key === undefined) return;
+        garbled.set(key, Symbol('strike'));
+        broke();
+      };
+      const replacing = async (key: string, sent: Promise<Answer> | undefined): Promise<Answer> => {
+        const strike = garbled.get(key);
+        const answer = (await sent) ?? 'unknown';
+        if (answer !== 'ok') return answer;
+        newest = key;
+        if (garbled.get(key) === strike) garbled.delete(key);
+        return answer;
+      };
+      return {
+        putKey: (key, value) => replacing(key, sound.putKey?.(key, value)),
+        deleteKey: (key) => replacing(key, sound.deleteKey?.(key)),
+        readKeys: async (node) => ({
+          ...(await sound.readKeys?.(node)),
+          ...Object.fromEntries(garbled.keys().map((key) => [key, 'garbage'])),
+        }),
+      };
+    },
+  },
+} as const satisfies Record<string, Pick<FlawEffect, 'apply'>>;

@@ -56,9 +56,9 @@ function starved(driver: GeneratedDriver): GeneratedDriver {
   let isStarved = false;
   const timeOut = () =>
     new Promise<never>((_, fail) => setTimeout(() => fail(new Error('timeout')), driver.settleMs / 5));
-  const slowed = ['write', 'read', 'readNode', 'readValue', 'readNodeValue'].flatMap((name) => {
+  const slowed = Object.keys(driver).flatMap((name) => {
     const method: unknown = Reflect.get(driver, name);
-    return typeof method === 'function'
+    return typeof method === 'function' && /^(write|read|putKey|deleteKey|transact)/.test(name)
       ? [[name, (...args: unknown[]) => (isStarved ? timeOut() : method(...args))]]
       : [];
   });

@@ -6,13 +6,14 @@ import { sample } from '../../../../properties/fastCheck.ts';
 import { checkSystem, type SystemResult } from '../../runner/checkSystem.ts';
 import { USUAL_TIME_MS } from '../../runner/target.ts';
 import { inFakeTime } from '../fakeTime.ts';
-import { JOBS } from './choice.ts';
 import { type Flaw, openStore, type StoreDescription, stores } from './store.ts';
 
 const numRuns = Number(process.env.TABLETPROOF_TEST_STORES ?? (isWhole ? 500 : 10));
 const drawn = sample(stores, { seed: testSeed, numRuns, unbiased: true });
 /** A file that gets a line of JSON for each store. */
 const log = process.env.TABLETPROOF_TEST_STORES_LOG;
+/** As many as the example drivers allow. */
+const JOBS = 3;
 const tally = { flawed: 0, caught: 0 };
 
 /** Whether the verdict lets a reader see that the condition of a flaw has never held, or not often enough. */

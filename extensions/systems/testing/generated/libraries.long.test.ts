@@ -1,4 +1,4 @@
-/** The scenarios that a library gets only on request catch no generated flaw that the rest of a default run misses. */
+/** A default run on a library catches flaws that need a kill or a shutdown several times, idle or under load. */
 import { expect, test } from 'vitest';
 import { sampled } from '../../../../adapters/testing/effort.ts';
 import type { Store } from '../../stores/driver/store.ts';
@@ -48,12 +48,12 @@ function libraryWith(flaw: Flaw): Store {
 
 const named = flaws.map((flaw) => [`${flaw.effect} at ${flaw.fault} ${flaw.nth}, ${flaw.load}`, flaw] as const);
 
-test.each(sampled(named, 4))('the fixed scenarios of a default run catch a library that %s', async (_, flaw) => {
+test.each(sampled(named, 4))('a default run catches a library that %s', async (_, flaw) => {
   const { verdict } = await search(() => libraryWith(flaw), {
     seed: 1,
     jobs: 1,
     bail: true,
-    hasRandomScenarios: false,
+    hasRandomScenarios: true,
   });
   expect(verdict).toBe('violates');
 });

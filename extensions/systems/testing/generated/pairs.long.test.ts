@@ -6,7 +6,7 @@ import { sample } from '../../../../properties/fastCheck.ts';
 import { SystemTarget } from '../../runner/target.ts';
 import type { Step } from '../../scenarios/check.ts';
 import { offeredBy } from '../../scenarios/faultSelection.ts';
-import type { Action } from '../../stores/faults/fault.ts';
+import { type Action, onlySimulated } from '../../stores/faults/fault.ts';
 import { faults, faultsFor } from '../../stores/faults/index.ts';
 import { randomStep } from '../../stores/faults/steps.ts';
 import { placesOf } from '../../stores/goals/goals.ts';
@@ -14,7 +14,10 @@ import { inFakeTime } from '../fakeTime.ts';
 import { type Design, designs } from './design.ts';
 import { soundStore } from './soundStore.ts';
 
-const actions = faults.flatMap((fault) => fault.actions.filter(({ weight }) => weight > 0));
+// The faults of a simulation need programs, and overlap in the random scenarios on `../raft/`.
+const actions = faults
+  .filter((fault) => fault.appliesTo !== onlySimulated.appliesTo)
+  .flatMap((fault) => fault.actions.filter(({ weight, isCrashLoop }) => weight > 0 && !isCrashLoop));
 const pairs = actions.flatMap((first) => actions.map((second) => ({ first, second })));
 const write = { do: 'write' };
 

@@ -33,6 +33,7 @@ export interface GeneratedNode {
 
 /** The nodes of one store, and what they do together. */
 export class Replicas {
+  private readonly design: Design;
   readonly all: GeneratedNode[] = [];
   readonly quorum: number;
   /** Each id that was sent to any node, with its change. */
@@ -47,7 +48,8 @@ export class Replicas {
   readonly #made: NumberedWrite[] = [];
   #calls = 0;
 
-  constructor(private readonly design: Design) {
+  constructor(design: Design) {
+    this.design = design;
     for (const name of 'abcdef'.slice(0, design.size)) this.add(name);
     this.quorum = Math.floor(design.size / 2) + 1;
     this.#needed = design.layout === 'erasure-coded' ? design.size / 2 : 1;

@@ -1,6 +1,7 @@
 /** Runs the kit on a generated store as `certify` does, but lets a test choose the fixed scenarios and watch each run. */
 
-import { type CaseTarget, caseVerdict, type Goal, searchCases } from '../../../../engine/search/index.ts';
+import { type CaseTarget, type Goal, searchCases } from '../../../../engine/search/index.ts';
+import { caseVerdict } from '../../../../engine/verdict/cases.ts';
 import type { SystemFailure, SystemRun } from '../../runner/outcome.ts';
 import { SystemTarget } from '../../runner/target.ts';
 import type { SystemScenario } from '../../scenarios/kind.ts';
@@ -33,6 +34,7 @@ export function search(open: () => unknown, { isWanted = (_, isOnRequest) => !is
         how.onRun?.(run);
         return run;
       },
+      generated: (seed, nth) => target.generated(seed, nth),
       check: (scenario, run) => target.check(scenario, run),
       finish: () => target.finish(),
     };

@@ -33,13 +33,17 @@ function unexpiredIn(changes: Iterable<NumberedWrite>): readonly string[] {
   return [...changes].filter(({ sort, value }) => sort === 'expiring' && Number(value) > nowMs).map(({ key }) => key);
 }
 
+/** Splitting the names anew in each read took a quarter of the time of a run. */
+const rowsOf = new WeakMap<NumberedWrite, readonly string[]>();
+
 function rowsIn(changes: Iterable<NumberedWrite>): Record<string, readonly string[]> {
   const rows = new Map<string, string[]>();
-  for (const { sort, key, value = '' } of changes) {
-    if (sort !== 'transaction') continue;
-    for (const row of value.split(' ')) {
+  for (const change of changes) {
+    if (change.sort !== 'transaction') continue;
+    if (!rowsOf.has(change)) rowsOf.set(change, (change.value ?? '').split(' '));
+    for (const row of rowsOf.get(change) ?? []) {
       const ids = rows.get(row) ?? [];
-      ids.push(key);
+      ids.push(change.key);
       rows.set(row, ids);
     }
   }
@@ -117,7 +121,7 @@ export function replicatedStore(design: Design, replicas = new Replicas(design))
     write: (id, value = '') => replicas.write('id', id, value),
     read: () => contents().then(idsIn),
     ...(design.hasLocalRead && { readNode: (node: string) => contents(node).then(idsIn) }),
-    ...(design.hasValues && { readValue, valueBytes: 16, largestValueBytes: 200 }),
+    ...(design.hasValues && { readValue, valueBytes: 16, largestValueBytes: design.largestValueBytes ?? 200 }),
     ...(design.hasValues && design.hasFewValues && { valueEvery: 8 }),
     ...(hasNodeValues(design) && { readNodeValue }),
     ...(design.hasExpiry && {
@@ -130,6 +134,7 @@ export function replicatedStore(design: Design, replicas = new Replicas(design))
     }),
     ...(design.transactions === 'isolated' && { isolation: 'serializable' }),
     ...(design.hasKeys && {
+      concurrentKeyWrites: true,
       putKey: (key: string, value: string) => replicas.write('key', key, value),
       deleteKey: (key: string) => replicas.write('key', key, undefined),
       readKeys: (node?: string) => contents(node).then(keysIn),
@@ -162,13 +167,20 @@ function shardedStore({ size, recoveryMs, callMs, hasLocalRead, hasKeys }: Desig
     ...(hasKeys &&
       putKey &&
       deleteKey &&
-      readKeys && { putKey: slowly(putKey), deleteKey: slowly(deleteKey), readKeys: slowly(readKeys) }),
+      readKeys && {
+        concurrentKeyWrites: true,
+        putKey: slowly(putKey),
+        deleteKey: slowly(deleteKey),
+        readKeys: slowly(readKeys),
+      }),
   };
 }
 
 /** Opens a new store of this design. */
 export function soundStore(design: Design): GeneratedDriver {
   const store = design.layout === 'sharded' ? shardedStore(design) : replicatedStore(design);
+  // A sound compaction takes its time, and changes nothing that a client can see.
+  if (design.hasCompaction) store.compact = () => pause(2 * design.callMs);
   const { cutPower: _power, fillDisk: _full, damageFile: _damage, ...others } = store;
   return design.lacksDiskFaults ? others : store;
 }

@@ -8,9 +8,11 @@ import type { Answer } from '../../stores/driver/store.ts';
 import { type AccountedStore, TrueAccount } from './account.ts';
 import { dataEffects } from './dataEffects.ts';
 import { type Design, designs, hasLeader } from './design.ts';
-import { effects, type FlawEffect, type Scene } from './effects.ts';
+import { effects, eventEffects, type FlawEffect, type Scene } from './effects.ts';
+import type { EventCondition } from './events.ts';
+import { EventTrigger } from './eventTrigger.ts';
 import { type GeneratedDriver, soundStore } from './soundStore.ts';
-import { type Condition, roles, Trigger, triggerFaults } from './trigger.ts';
+import { type Condition, FaultTrigger, roles, triggerFaults } from './trigger.ts';
 
 /** What a flaw does, to how many writes, and when. */
 export interface Flaw extends Condition {
@@ -24,7 +26,18 @@ export interface StoreDescription {
   readonly flaw?: Flaw;
 }
 
-const effectsByName: ReadonlyMap<string, FlawEffect> = new Map(Object.entries({ ...effects, ...dataEffects }));
+const faultEffects = { ...effects, ...dataEffects };
+const allEffects = { ...faultEffects, ...eventEffects };
+const effectsByName: ReadonlyMap<string, Pick<FlawEffect, 'apply'>> = new Map(Object.entries(allEffects));
+
+/** What a flaw can do. */
+export type EffectName = keyof typeof allEffects;
+
+/** A store of `independent.ts`, as plain JSON. */
+export interface IndependentStore {
+  readonly design: Design;
+  readonly flaw: { readonly trigger: EventCondition; readonly effect: EffectName; readonly count: number };
+}
 
 /** Whether the design has the role and the fault, and promises to survive that fault there. */
 function canHappen(design: Design, { fault, role }: Condition): boolean {
@@ -73,7 +86,7 @@ function flawsOf(design: Design): fc.Arbitrary<Flaw> {
   const places = triggerFaults.flatMap((fault) =>
     roles.map((role): Condition => ({ fault, role, load: 'always', nth: 1 })),
   );
-  const possible = [...effectsByName]
+  const possible = Object.entries<FlawEffect>(faultEffects)
     .map(([effect, { fits }]) => ({
       effect,
       where: places.filter((each) => canHappen(design, each) && fits(design, each)),
@@ -102,34 +115,26 @@ export const stores: fc.Arbitrary<StoreDescription> = designs.chain((design) =>
  * @param losesForGood gets the set in which the flaw keeps the ids that it has taken, if it takes any.
  */
 export function openStore(
-  { design, flaw }: StoreDescription,
+  { design, flaw }: StoreDescription | IndependentStore,
   broke: () => void = () => {},
   losesForGood: Scene['losesForGood'] = () => {},
 ): GeneratedDriver {
   const sound = soundStore(design);
   const effect = flaw && effectsByName.get(flaw.effect);
   if (flaw === undefined || effect === undefined) return sound;
-  const trigger = new Trigger(flaw, sound);
+  const trigger =
+    'trigger' in flaw
+      ? new EventTrigger(flaw.trigger, sound.nodes, design)
+      : new FaultTrigger(flaw, sound, design.callMs);
   const acknowledged: string[] = [];
   const changed = effect.apply({ sound, trigger, count: flaw.count, acknowledged, broke, losesForGood });
-  const { write: flawedWrite = sound.write } = changed;
-  const counting = async (sent: Promise<Answer> | undefined): Promise<Answer> => {
-    const answer = (await sent) ?? 'unknown';
-    if (answer === 'ok') trigger.noteStored();
-    return answer;
-  };
+  const watched = trigger.watching(Object.assign({ ...sound }, changed));
   const write = async (id: string, value?: string): Promise<Answer> => {
-    trigger.noteWrite(design.callMs - 1);
-    const answer = await counting(flawedWrite(id, value));
+    const answer = await watched.write(id, value);
     if (answer === 'ok') acknowledged.push(id);
     return answer;
   };
-  const { putKey, deleteKey } = { ...sound, ...changed };
-  const keys = putKey && {
-    putKey: (key: string, value: string) => counting(putKey(key, value)),
-    deleteKey: (key: string) => counting(deleteKey?.(key)),
-  };
-  return Object.assign({ ...sound }, trigger.watched(), changed, { write, ...keys });
+  return { ...watched, write };
 }
 
 /**

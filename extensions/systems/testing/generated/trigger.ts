@@ -3,6 +3,7 @@
  * certain fault hits a certain role, such as the leader, idle or under load, for the nth time.
  */
 
+import type { Answer } from '../../stores/driver/store.ts';
 import { pause } from '../memoryCluster.ts';
 import { cutOffBy } from './account.ts';
 import type { GeneratedDriver } from './soundStore.ts';
@@ -38,19 +39,35 @@ export interface Condition {
 }
 
 /** How long an empty disk counts as a fault. */
-const REFILL_MS = 3000;
+export const REFILL_MS = 3000;
 
-/** Watches the calls of a driver. */
-export class Trigger {
+/** Sets off a flaw, and tells its effect where it strikes. */
+export interface Trigger {
   /** Whether the condition holds now. */
-  isActive = false;
+  readonly isActive: boolean;
   /** The nodes that have the fault. */
-  readonly hit = new Set<string>();
-  /** The nodes that are stopped or frozen. */
-  readonly down = new Set<string>();
+  readonly hit: ReadonlySet<string>;
+  /** The nodes that are known not to run. */
+  readonly down: ReadonlySet<string>;
   /** The node that led when the fault began. */
-  leader: string | undefined;
+  readonly leader: string | undefined;
+  /** The key on which it has struck last, if that was on one. */
+  readonly key?: string | undefined;
   /** Called each time that the condition begins to hold. */
+  onStrike: () => void;
+  /** The same driver, with its calls noted. */
+  watching(driver: GeneratedDriver): GeneratedDriver;
+}
+
+/** Waits for a fault on a role. */
+export class FaultTrigger implements Trigger {
+  private readonly condition: Condition;
+  private readonly sound: GeneratedDriver;
+  private readonly callMs: number;
+  isActive = false;
+  readonly hit = new Set<string>();
+  readonly down = new Set<string>();
+  leader: string | undefined;
   onStrike = (): void => {};
   #matches = false;
   #times = 0;
@@ -58,13 +75,27 @@ export class Trigger {
   /** What is still missing for a strike, while the rest of the condition holds. */
   #waiting: { writes: number } | undefined;
 
-  constructor(
-    private readonly condition: Condition,
-    private readonly sound: GeneratedDriver,
-  ) {}
+  constructor(condition: Condition, sound: GeneratedDriver, callMs: number) {
+    this.condition = condition;
+    this.sound = sound;
+    this.callMs = callMs;
+  }
 
-  /** The members of the sound driver that begin and end faults, and `write`, which tells load from idleness. */
-  watched(): Partial<GeneratedDriver> {
+  watching(driver: GeneratedDriver): GeneratedDriver {
+    const { putKey, deleteKey } = driver;
+    const write = (id: string, value?: string): Promise<Answer> => {
+      this.#noteWrite();
+      return this.#counting(driver.write(id, value));
+    };
+    const keys = putKey && {
+      putKey: (key: string, value: string) => this.#counting(putKey(key, value)),
+      deleteKey: (key: string) => this.#counting(deleteKey?.(key)),
+    };
+    return Object.assign({ ...driver }, this.#watchedFaults(), { write, ...keys });
+  }
+
+  /** The members of the sound driver that begin and end faults. */
+  #watchedFaults(): Partial<GeneratedDriver> {
     const { sound } = this;
     const stop = (node: string) =>
       this.#during('crash', [node], () => sound.stop(node)).finally(() => this.down.add(node));
@@ -101,16 +132,18 @@ export class Trigger {
   }
 
   /** Counts a write as load while it is under way, but not for longer than a healthy write can take. */
-  noteWrite(ms: number): void {
+  #noteWrite(): void {
     this.#writing += 1;
     setTimeout(() => {
       this.#writing -= 1;
-    }, ms);
+    }, this.callMs - 1);
   }
 
-  /** Counts a write that was acknowledged. */
-  noteStored(): void {
-    if (this.#waiting !== undefined && --this.#waiting.writes <= 0) this.#strike(this.#waiting);
+  /** Counts a write if it is acknowledged. */
+  async #counting(sent: Promise<Answer> | undefined): Promise<Answer> {
+    const answer = (await sent) ?? 'unknown';
+    if (answer === 'ok' && this.#waiting !== undefined && --this.#waiting.writes <= 0) this.#strike(this.#waiting);
+    return answer;
   }
 
   #watchedDisks(): Partial<GeneratedDriver> {

@@ -44,13 +44,13 @@ const MOST_LINKS = 40;
 
 /** A call that waits. Paths are those that the calling process sees. Its methods throw if that process has ended. */
 export class HeldCall {
+  readonly name: CallName;
+  private readonly notification: Buffer;
   readonly #process: string;
 
-  constructor(
-    readonly name: CallName,
-    private readonly notification: Buffer,
-    processFolder: string,
-  ) {
+  constructor(name: CallName, notification: Buffer, processFolder: string) {
+    this.name = name;
+    this.notification = notification;
     this.#process = `${processFolder}/${notification.readUInt32LE(8)}`;
   }
 
@@ -107,17 +107,21 @@ export class HeldCall {
 
 /** Hands certain calls of the commands that start behind its words to one handler. A command can have only one gate. */
 export class CallGate {
+  private readonly place: Pick<Workplace, 'folder' | 'processFolder' | 'beforeListing'>;
+  private readonly handler: CallHandler;
   readonly words: readonly string[];
   readonly #names: ReadonlyMap<number | undefined, CallName>;
   readonly #relays = new Set<Socket>();
 
   /** @param name tells it from the other gates of the job. */
   constructor(
-    private readonly place: Pick<Workplace, 'folder' | 'processFolder' | 'beforeListing'>,
+    place: Pick<Workplace, 'folder' | 'processFolder' | 'beforeListing'>,
     name: string,
     watched: Watch,
-    private readonly handler: CallHandler,
+    handler: CallHandler,
   ) {
+    this.place = place;
+    this.handler = handler;
     const socket = join(place.folder('sockets'), name);
     const calls = place.beforeListing ? [...watched.calls, LISTING] : watched.calls;
     this.words = relayWords(socket, { ...watched, calls });

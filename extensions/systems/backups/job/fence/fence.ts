@@ -68,12 +68,14 @@ export type Namespace = 'mount' | 'pid';
 
 /** The namespaces of one job. Those of mounts and processes are entered only once an overlay has been built in them. */
 export class Fence {
+  private readonly holder: ChildProcess;
+  private readonly hasOwnUsers: boolean;
   #init: ChildProcess | undefined;
 
-  private constructor(
-    private readonly holder: ChildProcess,
-    private readonly hasOwnUsers: boolean,
-  ) {}
+  private constructor(holder: ChildProcess, hasOwnUsers: boolean) {
+    this.holder = holder;
+    this.hasOwnUsers = hasOwnUsers;
+  }
 
   /** Gives a fence that ends with the scope, or why this machine allows none. */
   static async open(): Promise<Fence | string> {

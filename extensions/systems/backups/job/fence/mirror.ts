@@ -49,17 +49,17 @@ export function mirror(folder: string, scratch: string, limits = USUAL_LIMITS): 
 
 /** Copies level by level, so that the limits cost deep files before the scripts at the top. */
 class FolderCopy {
+  private readonly original: string;
+  private readonly copy: string;
   readonly #queue: string[];
   readonly #deferred: string[] = [];
   readonly #leftOut: string[] = [];
   #entriesLeft: number;
   #bytesLeft: number;
 
-  constructor(
-    private readonly original: string,
-    private readonly copy: string,
-    limits: CopyLimits,
-  ) {
+  constructor(original: string, copy: string, limits: CopyLimits) {
+    this.original = original;
+    this.copy = copy;
     this.#queue = readdirSync(original);
     this.#entriesLeft = limits.entries;
     this.#bytesLeft = limits.bytes;

@@ -54,16 +54,17 @@ const PAGE = 4096;
 
 /** The mount namespace of a fence, once its root has been replaced. */
 export class Overlay {
+  private readonly fence: Fence;
+  private readonly plan: OverlayPlan;
   /** False where the machine allows no new `/proc`, without which programs could not find their own processes. */
   readonly hasOwnProcesses: boolean;
 
   /** The scripts by which the kit has changed the view since it was built. That of a mount has the path of the mount. */
   #furnishings: readonly { readonly script: string; readonly mount?: string }[] = [];
 
-  private constructor(
-    private readonly fence: Fence,
-    private readonly plan: OverlayPlan,
-  ) {
+  private constructor(fence: Fence, plan: OverlayPlan) {
+    this.fence = fence;
+    this.plan = plan;
     // The kit finds itself only in the machine's `/proc`.
     this.hasOwnProcesses = !existsSync(this.outside('/proc/self'));
   }

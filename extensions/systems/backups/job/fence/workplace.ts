@@ -29,6 +29,8 @@ const PROC_REMEDY = 'Start a container that runs the kit with `--security-opt sy
 
 /** The folders and namespaces of one open job. */
 export class Workplace {
+  private readonly loaded: LoadedJob;
+  private readonly processes: Processes;
   /** The folder in which commands start. */
   cwd: string;
   readonly home: string;
@@ -45,10 +47,9 @@ export class Workplace {
   beforeListing?: (folder: string) => void;
   readonly #shared: string;
 
-  private constructor(
-    private readonly loaded: LoadedJob,
-    private readonly processes: Processes,
-  ) {
+  private constructor(loaded: LoadedJob, processes: Processes) {
+    this.loaded = loaded;
+    this.processes = processes;
     this.cwd = realpathSync(loaded.folder);
     this.home = realpathSync(processes.folder('home'));
     this.tmp = realpathSync(processes.folder('tmp'));

@@ -23,6 +23,9 @@ const ANY_ROW = /row-\d+-of-/;
 
 /** Restores go into the same database, which is emptied first: a dump may name the database that it came from. */
 export class DatabaseSource implements JobSource {
+  private readonly server: DatabaseServer;
+  private readonly proxy: DatabaseProxy;
+  private readonly tables: Tables;
   readonly variables: Variables;
   readonly faults = ['unreachable', 'dying', 'changing'] as const;
   hasFaultStruck = false;
@@ -30,11 +33,10 @@ export class DatabaseSource implements JobSource {
   #fault: SourceFault | undefined;
   #change: Promise<unknown> | undefined;
 
-  private constructor(
-    private readonly server: DatabaseServer,
-    private readonly proxy: DatabaseProxy,
-    private readonly tables: Tables,
-  ) {
+  private constructor(server: DatabaseServer, proxy: DatabaseProxy, tables: Tables) {
+    this.server = server;
+    this.proxy = proxy;
+    this.tables = tables;
     this.variables = server.variables;
     this.#others = new OtherDatabases(server.databases);
   }

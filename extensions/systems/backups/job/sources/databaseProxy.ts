@@ -14,6 +14,8 @@ export interface AnswerTrigger {
 
 /** Passes bytes on in both directions. It knows no protocol. */
 export class DatabaseProxy {
+  private readonly upstream: string;
+  private readonly row: RegExp;
   trigger: AnswerTrigger | undefined;
   /** Whether an answer has had one of the kit's rows. */
   hasPassedRows = false;
@@ -25,10 +27,9 @@ export class DatabaseProxy {
    * @param upstream the Unix socket of the server.
    * @param row matches each of the kit's rows.
    */
-  constructor(
-    private readonly upstream: string,
-    private readonly row: RegExp,
-  ) {
+  constructor(upstream: string, row: RegExp) {
+    this.upstream = upstream;
+    this.row = row;
     Scope.adopt({
       close: async () => {
         this.goDown();

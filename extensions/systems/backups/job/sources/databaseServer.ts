@@ -52,14 +52,15 @@ const templates = new Map<string, string>();
 
 /** Runs the programs of a server inside the job's fence. */
 export class ServerHost {
+  readonly place: Workplace;
+  private readonly processes: Processes;
   /** For the server's data and its socket. */
   readonly folder: string;
   readonly #words: readonly string[];
 
-  constructor(
-    readonly place: Workplace,
-    private readonly processes: Processes,
-  ) {
+  constructor(place: Workplace, processes: Processes) {
+    this.place = place;
+    this.processes = processes;
     this.folder = place.folder('database');
     // Servers refuse to run as root, which every user is inside the fence.
     const isRoot = process.getuid?.() === 0;

@@ -29,6 +29,8 @@ import { DATA_FOLDER, type Files, filesIn, names, Versions } from './versions.ts
 
 /** Writes each version as files, and compares the files that a restore gives. */
 export class FileSource implements JobSource {
+  private readonly place: Workplace;
+  private readonly shell: JobShell;
   readonly variables: Variables;
   readonly faults: readonly SourceFault[];
   hasFaultStruck = false;
@@ -49,11 +51,9 @@ export class FileSource implements JobSource {
   #change: Promise<unknown> | undefined;
 
   /** @throws JobError if the sample cannot be used. */
-  constructor(
-    loaded: LoadedJob,
-    private readonly place: Workplace,
-    private readonly shell: JobShell,
-  ) {
+  constructor(loaded: LoadedJob, place: Workplace, shell: JobShell) {
+    this.place = place;
+    this.shell = shell;
     this.#versions = new Versions(loaded.job);
     this.#varied = new VariedFiles(sampleTree(loaded));
     this.#excused = excusedSorts(loaded.job);

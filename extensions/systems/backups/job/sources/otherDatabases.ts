@@ -18,10 +18,13 @@ export interface Databases {
 
 /** One for each server. */
 export class OtherDatabases {
+  private readonly server: Databases;
   readonly names = new Set<string>();
   readonly #versions = new Map<number, readonly string[]>();
 
-  constructor(private readonly server: Databases) {}
+  constructor(server: Databases) {
+    this.server = server;
+  }
 
   /** Adds a database to the next version. */
   add(name: string): void {

@@ -33,6 +33,8 @@ const READS_BEFORE_CHANGE = 6;
 
 /** Uses the program `sqlite3`, so that the database is written by the release that the job reads it with. */
 export class SqliteSource implements JobSource {
+  private readonly place: Workplace;
+  private readonly processes: Processes;
   readonly variables: Variables;
   readonly faults = ['missing', 'changing'] as const;
   hasFaultStruck = false;
@@ -50,11 +52,9 @@ export class SqliteSource implements JobSource {
   #change: Promise<unknown> | undefined;
 
   /** @throws JobError if `sqlite3` is not installed, or the sample cannot be used. */
-  constructor(
-    loaded: LoadedJob,
-    private readonly place: Workplace,
-    private readonly processes: Processes,
-  ) {
+  constructor(loaded: LoadedJob, place: Workplace, processes: Processes) {
+    this.place = place;
+    this.processes = processes;
     this.#tables = new Tables(loaded, place, sqliteDialect);
     this.#path = join(place.folder('data'), 'app.db');
     this.#shownPath = place.fixedPathOf(pathRoles.source) ?? this.#path;

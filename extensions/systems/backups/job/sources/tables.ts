@@ -42,6 +42,8 @@ type Contents = ReadonlyMap<string, readonly Row[] | string>;
 
 /** Two tables that get new rows in each version, and whatever was added to those. */
 export class Tables {
+  private readonly loaded: LoadedJob;
+  private readonly dialect: SourceDialect;
   /** Dumps take them in this order. A user's sample may well have tables with the usual names. */
   readonly names: readonly [string, string];
   readonly varied: VariedRows;
@@ -52,11 +54,9 @@ export class Tables {
   readonly #sampleFile: string;
 
   /** @throws JobError if the sample cannot be used. */
-  constructor(
-    private readonly loaded: LoadedJob,
-    place: Workplace,
-    private readonly dialect: SourceDialect,
-  ) {
+  constructor(loaded: LoadedJob, place: Workplace, dialect: SourceDialect) {
+    this.loaded = loaded;
+    this.dialect = dialect;
     const { sample, sourceMegabytes } = loaded.job;
     this.names = sample === undefined ? ['accounts', 'orders'] : ['tabletproof_accounts', 'tabletproof_orders'];
     this.varied = new VariedRows(dialect, this.names);

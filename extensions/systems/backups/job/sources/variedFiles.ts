@@ -16,7 +16,13 @@ import { CONSTANT_FILE, DATA_FOLDER, type Files, filesIn, plainNames } from './v
 
 /** What is at a path. Only a folder that is empty has an entry. */
 export type Entry =
-  | { readonly is: 'file'; readonly content: Buffer; readonly mode: number; readonly isOfMany?: true }
+  | {
+      readonly is: 'file';
+      readonly content: Buffer;
+      readonly mode: number;
+      readonly isOfMany?: true;
+      readonly secondsAgo?: number | undefined;
+    }
   | { readonly is: 'link'; readonly target: string }
   | { readonly is: 'folder' };
 
@@ -33,7 +39,10 @@ export function isFree(tree: Tree, path: string): boolean {
   return path !== '' && !plainNames.some(collides) && ![...tree.keys()].some(collides);
 }
 
-/** Writes a file in place, as a database does, unless it has that content. Tools look at its time first, so that changes too. */
+/**
+ * Writes a file in place, as a database does, unless it has that content. Its time changes too, since sound tools such as
+ * rsync skip a file whose size and time are the same.
+ */
 export function writeInPlace(path: string, content: Buffer, now: Date, mode = USUAL_MODE): void {
   const entry = entryAt(path);
   if (entry?.isFile() && (entry.mode & 0o777) === mode && filesIn(path).get('')?.equals(content)) return;
@@ -47,6 +56,7 @@ export function writeInPlace(path: string, content: Buffer, now: Date, mode = US
 
 /** One for each source folder. */
 export class VariedFiles {
+  private readonly sample: Tree;
   #tree: Tree = new Map();
   #writes = 0;
   readonly #versions = new Map<number, Tree>();
@@ -57,7 +67,9 @@ export class VariedFiles {
   /** How old the next version makes the folders. */
   #ageDays: number | undefined;
 
-  constructor(private readonly sample: Tree = new Map()) {}
+  constructor(sample: Tree = new Map()) {
+    this.sample = sample;
+  }
 
   /** Whether the folder has, or has had, more than its plain and new files. */
   isVaried = false;
@@ -83,7 +95,7 @@ export class VariedFiles {
       const path = join(root, name);
       if (entry.is === 'file') {
         this.#known.add(name);
-        writeInPlace(path, entry.content, now, entry.mode);
+        writeInPlace(path, entry.content, new Date(now.getTime() - 1000 * (entry.secondsAgo ?? 0)), entry.mode);
       } else if (entryAt(path) === undefined) {
         makeFolders(entry.is === 'folder' ? path : dirname(path));
         if (entry.is === 'link') symlinkSync(entry.target, path);
@@ -120,7 +132,7 @@ export class VariedFiles {
     if (change.is === 'files') this.#addMany(path, change.count, tree);
     else if (change.is === 'file' && (old?.is === 'file' || isFree(tree, path))) {
       const mode = change.mode === undefined ? USUAL_MODE : Number.parseInt(change.mode, 8);
-      tree.set(path, { is: 'file', content: this.#noise(change.bytes), mode });
+      tree.set(path, { is: 'file', content: this.#noise(change.bytes), mode, secondsAgo: change.secondsAgo });
     } else if (old?.is === 'file') this.#alter(change, old, tree);
     else if (change.is === 'folder' && isFree(tree, path)) tree.set(path, { is: 'folder' });
     else if (change.is === 'link' && isFree(tree, path))
@@ -136,7 +148,8 @@ export class VariedFiles {
   }
 
   #alter(change: SourceChange & { path: string }, file: Entry & { is: 'file' }, tree: Map<string, Entry>): void {
-    if (change.is === 'edit') tree.set(change.path, { ...file, content: this.#noise(file.content.length) });
+    if (change.is === 'edit')
+      tree.set(change.path, { ...file, content: this.#noise(file.content.length), secondsAgo: change.secondsAgo });
     if (change.is === 'delete') tree.delete(change.path);
     if (change.is === 'rename' && isFree(tree, change.to)) tree.set(change.to, file).delete(change.path);
   }

@@ -54,6 +54,8 @@ interface Remembered extends Item {
 
 /** One for each database. */
 export class VariedRows {
+  private readonly dialect: SourceDialect;
+  private readonly plain: readonly string[];
   /** Whether the next version has the user's sample. */
   hasSample = false;
   /** The literals of the values in each table. */
@@ -64,10 +66,10 @@ export class VariedRows {
   readonly #versions = new Map<number, readonly Remembered[]>();
 
   /** @param plain the tables that are compared elsewhere. */
-  constructor(
-    private readonly dialect: SourceDialect,
-    private readonly plain: readonly string[],
-  ) {}
+  constructor(dialect: SourceDialect, plain: readonly string[]) {
+    this.dialect = dialect;
+    this.plain = plain;
+  }
 
   /** Changes the next version. */
   change(changes: readonly SourceChange[]): void {

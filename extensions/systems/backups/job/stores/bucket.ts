@@ -70,6 +70,9 @@ export async function startStore(
 
 /** Passes requests on, and tells the times of objects by the job's clock. */
 export class JobBucket implements Upstream {
+  private access: BucketAccess;
+  private readonly clock: JobClock;
+  private readonly expiresByAge: boolean;
   /** How many runs are under way. Faults are for those, and not for the commands by which the kit looks. */
   runs = 0;
   /** Each gets every request that the store has answered. */
@@ -80,11 +83,11 @@ export class JobBucket implements Upstream {
   readonly #uploads = new Map<string, number>();
 
   /** @param expiresByAge hides the time of the uploaded file, which rclone prefers to the object's, and which may be a real one. */
-  constructor(
-    private access: BucketAccess,
-    private readonly clock: JobClock,
-    private readonly expiresByAge: boolean,
-  ) {}
+  constructor(access: BucketAccess, clock: JobClock, expiresByAge: boolean) {
+    this.access = access;
+    this.clock = clock;
+    this.expiresByAge = expiresByAge;
+  }
 
   spares(): boolean {
     return this.runs === 0;

@@ -33,6 +33,9 @@ const trustVariables = [
 
 /** Serves a bucket on the job's loopback, and follows what the job does with it. */
 export class BucketStore implements JobStore {
+  private readonly bucket: JobBucket;
+  readonly variables: Variables;
+  private readonly startAnother: () => ReturnType<typeof startStore>;
   readonly faults = [
     'refuse',
     'refuse-retries',
@@ -55,12 +58,15 @@ export class BucketStore implements JobStore {
   readonly #changes = new Map<string, boolean>();
 
   private constructor(
-    private readonly bucket: JobBucket,
+    bucket: JobBucket,
     gate: S3Gate,
     prefix: string | undefined,
-    readonly variables: Variables,
-    private readonly startAnother: () => ReturnType<typeof startStore>,
+    variables: Variables,
+    startAnother: () => ReturnType<typeof startStore>,
   ) {
+    this.bucket = bucket;
+    this.variables = variables;
+    this.startAnother = startAnother;
     const neighbours = new Neighbours(bucket, prefix);
     bucket.watchers.push((message) => this.#watch(message));
     let foreign: readonly string[] = [];

@@ -28,6 +28,9 @@ export const RANDOM_SUFFIX =
 
 /** Holds each change of the folder until the kit has decided about it. */
 export class FolderStore implements JobStore {
+  private readonly place: Workplace;
+  private readonly clock: JobClock;
+  readonly without: Readonly<Record<string, string>>;
   readonly variables: Variables;
   readonly faults = ['refuse', 'refuse-retries', 'refuse-rest', 'full-disk', 'kill', 'power', 'overlap'] as const;
   readonly description = '$BACKUP_DIR (for a folder at a fixed path, add `paths: {/backup: $BACKUP_DIR}`)';
@@ -47,11 +50,10 @@ export class FolderStore implements JobStore {
   /** While the disk is full: how many bytes it holds. What the job removes then makes room again. */
   #capacity: number | undefined;
 
-  private constructor(
-    private readonly place: Workplace,
-    private readonly clock: JobClock,
-    readonly without: Readonly<Record<string, string>>,
-  ) {
+  private constructor(place: Workplace, clock: JobClock, without: Readonly<Record<string, string>>) {
+    this.place = place;
+    this.clock = clock;
+    this.without = without;
     this.#tree = new FolderTree(place.folder('store'));
     this.#shownPath = place.fixedPathOf(pathRoles.store) ?? this.#tree.path;
     this.variables = { BACKUP_DIR: this.#shownPath };
@@ -134,8 +136,8 @@ export class FolderStore implements JobStore {
   }
 
   age(days: number): void {
-    const { horizonDays, offsetMs, library } = this.clock;
-    if (days > 0 && library === undefined) this.#tree.age(days, horizonDays > 0 && days > horizonDays ? offsetMs : 0);
+    const { horizonDays, offsetMs, agedMs, library } = this.clock;
+    if (days > 0 && library === undefined) this.#tree.age(agedMs, horizonDays > 0 && days > horizonDays ? offsetMs : 0);
   }
 
   #dateNewFiles(): void {

@@ -18,10 +18,13 @@ function stampOf(entry: Stats): string {
 
 /** A folder that only the job changes. */
 export class FolderTree {
+  readonly path: string;
   /** As they were at the last look, by their paths from the folder. */
   #stamps = new Map<string, string>();
 
-  constructor(readonly path: string) {}
+  constructor(path: string) {
+    this.path = path;
+  }
 
   /** By their paths from the folder. */
   get files(): readonly string[] {
@@ -48,9 +51,8 @@ export class FolderTree {
    *
    * @param offsetMs is taken from such a time too, once so many days have passed that every backup is due to expire.
    */
-  age(days: number, offsetMs: number): void {
-    // Each night begins a little later than the last, as the clock has it.
-    this.#shift((timeMs) => (timeMs > Date.now() + DAY_MS ? -offsetMs : -(days * DAY_MS + 1000)));
+  age(agedMs: number, offsetMs: number): void {
+    this.#shift((timeMs) => (timeMs > Date.now() + DAY_MS ? -offsetMs : -agedMs));
   }
 
   /** Gives what the kernel has dated by the real clock its time by the job's, for programs that run under libfaketime. */

@@ -23,14 +23,15 @@ export function ownPrefix(written: readonly string[], listed: readonly string[])
 
 /** Watches a job's requests, and stores or removes its neighbours. */
 export class Neighbours {
+  private readonly bucket: JobBucket;
+  private readonly declared: string | undefined;
   readonly #written = new Set<string>();
   readonly #listed = new Set<string>();
   #keys: string[] = [];
 
-  constructor(
-    private readonly bucket: JobBucket,
-    private readonly declared: string | undefined,
-  ) {
+  constructor(bucket: JobBucket, declared: string | undefined) {
+    this.bucket = bucket;
+    this.declared = declared;
     bucket.watchers.push((message) => {
       if (message.kind === 'put') this.#written.add(message.key ?? '');
       if (message.kind === 'list') this.#listed.add(parameter(message, 'prefix') ?? '');

@@ -37,14 +37,16 @@ const harshestFirst: readonly Loss['rule'][] = [
 
 /** Records one run at a time. What earlier runs have written counts as synced, since a night has passed. */
 export class PowerCuts {
+  private readonly path: string;
+  private readonly shownPath: string;
+  private readonly place: Workplace;
   readonly #trace: string;
   #recording: { readonly folder: Folder; readonly before: Image } | undefined;
 
-  constructor(
-    private readonly path: string,
-    private readonly shownPath: string,
-    private readonly place: Workplace,
-  ) {
+  constructor(path: string, shownPath: string, place: Workplace) {
+    this.path = path;
+    this.shownPath = shownPath;
+    this.place = place;
     this.#trace = join(place.folder('trace'), 'calls');
   }
 

@@ -65,7 +65,7 @@ export function timeCell(base: Cell, atLeastMs: number, atMostMs?: number): Cell
 
 /** A store that is young enough may lose all its data within its budget. */
 function isDeletionOfAll(losses: readonly Loss[]): boolean {
-  return losses.some((loss) => loss.isDeletionOfAll && !isWithinBudget(loss));
+  return losses.some((loss) => loss.extent === 'all saved' && !isWithinBudget(loss));
 }
 
 function lossText(losses: readonly Loss[], count: number, spanMs: number, bound: LossBound): string {
@@ -78,6 +78,8 @@ function lossText(losses: readonly Loss[], count: number, spanMs: number, bound:
   if (bound === 'any age') return `at least ${figure(count)}, however long ago they were written`;
   if (bound === 'grows with age') return `at least ${figure(count)}${when}, and more as the store gets older`;
   if (bound !== 'grows') return `${bound === 'known' ? '' : 'at least '}${figure(count)}${when}`;
+  if (losses.every(({ isScattered }) => isScattered))
+    return `at least ${figure(count)}, up to ${span} old, while newer ones stayed`;
   const isShipped = losses.some(({ strike }) => strike?.fault === MACHINE_LOSS);
   return `everything since ${isShipped ? 'it last sent its writes' : 'its last save'}: at least ${figure(count)}${when}`;
 }

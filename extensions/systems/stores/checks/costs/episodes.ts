@@ -86,6 +86,7 @@ function newEpisode(began: Moment): Episode {
 
 /** The episodes since the cluster last came to rest. */
 export class Episodes implements View {
+  private readonly context: CheckContext;
   all: Episode[] = [];
   #steps: ScenarioBegins['steps'] = [];
   #isOver = false;
@@ -96,7 +97,8 @@ export class Episodes implements View {
   readonly #reaction: Reaction;
   readonly #rounds: Rounds;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     this.#outages = context.view(Outages);
     this.#hits = context.view(Hits);
     this.#losses = context.view(Losses);

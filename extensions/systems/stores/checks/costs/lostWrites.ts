@@ -12,6 +12,7 @@ import type { Moment } from '../../state/stalls.ts';
 
 /** The losses of one scenario. */
 export class LostWrites {
+  private readonly driver: Store;
   /** Those that an occurrence has counted. */
   readonly #counted = new Set<Write>();
   /** The losses within the budget since the last occurrence. Reads need no longer show their writes. */
@@ -20,10 +21,8 @@ export class LostWrites {
   readonly #outages: Outages;
   readonly #losses: Losses;
 
-  constructor(
-    private readonly driver: Store,
-    context: CheckContext,
-  ) {
+  constructor(driver: Store, context: CheckContext) {
+    this.driver = driver;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#losses = context.view(Losses);

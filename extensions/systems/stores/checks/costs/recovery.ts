@@ -44,6 +44,7 @@ function recoveryFrom(episode: Episode | undefined): Moment | undefined {
 
 /** Follows the reads after the faults, so that the time ends at the first complete one, and not with the kit's checks. */
 export class RecoveryTimer {
+  private readonly driver: Store;
   /** The end of the faults from which these count. */
   #ended: Moment | undefined;
   #readers = new Map<Readout, Progress>();
@@ -59,10 +60,8 @@ export class RecoveryTimer {
   readonly #episodes: Episodes;
   readonly #stalls: Stalls;
 
-  constructor(
-    private readonly driver: Store,
-    context: CheckContext,
-  ) {
+  constructor(driver: Store, context: CheckContext) {
+    this.driver = driver;
     this.#catchUps = context.view(CatchUps);
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);

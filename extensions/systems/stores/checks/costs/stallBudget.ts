@@ -32,16 +32,17 @@ function isBudgeted(driver: Store, outages: Outages): boolean {
 
 /** Follows the times in which the budget applies. */
 export class StallBudget {
+  private readonly driver: Store;
+  private readonly context: CheckContext;
   #exemptions: Exemption[] = [];
   /** When the kit asked for the fault that is about to be recorded. A node may refuse writes from then on. */
   #askedMs: number | undefined;
   readonly #outages: Outages;
   readonly #losses: Losses;
 
-  constructor(
-    private readonly driver: Store,
-    private readonly context: CheckContext,
-  ) {
+  constructor(driver: Store, context: CheckContext) {
+    this.driver = driver;
+    this.context = context;
     this.#outages = context.view(Outages);
     this.#losses = context.view(Losses);
   }

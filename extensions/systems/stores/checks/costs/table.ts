@@ -58,6 +58,8 @@ function endFor({ knownLine }: Stall, { relieved, ended, starts }: Episode): Mom
 }
 
 class Table {
+  private readonly driver: Store;
+  private readonly context: CheckContext;
   /** Those of this scenario. */
   #occurrences: Occurrence[] = [];
   #scenario: ScenarioBegins | undefined;
@@ -85,10 +87,9 @@ class Table {
   readonly #recovery: RecoveryTimer;
   readonly #budget: StallBudget;
 
-  constructor(
-    private readonly driver: Store,
-    private readonly context: CheckContext,
-  ) {
+  constructor(driver: Store, context: CheckContext) {
+    this.driver = driver;
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#losses = context.view(Losses);
@@ -281,5 +282,7 @@ class Table {
 /** It has no property of its own. What exceeds the budget breaks the promise that the budget loosens. */
 export const costs: StoreCheck = {
   properties: [],
-  checker: (driver) => (context) => new Table(driver, context).follow,
+  // The load of a simulation is too sparse to time anything, unless a budget asks for that.
+  checker: (driver) => (context) =>
+    driver.isSimulated && !driver.budget ? () => {} : new Table(driver, context).follow,
 };

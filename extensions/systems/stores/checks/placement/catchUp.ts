@@ -32,13 +32,15 @@ interface Crash {
 }
 
 class CatchUp {
+  private readonly context: CheckContext;
   #crash: Crash | undefined;
   #loadEndedMs = Number.NEGATIVE_INFINITY;
   readonly #layout: Layout;
   readonly #data: Data;
   readonly #outages: Outages;
 
-  constructor(private readonly context: CheckContext) {
+  constructor(context: CheckContext) {
+    this.context = context;
     [this.#layout, this.#data, this.#outages] = [context.view(Layout), context.view(Data), context.view(Outages)];
   }
 

@@ -3,7 +3,6 @@
  * replicas which it lists as complete hold all acknowledged writes (SC-24).
  */
 
-import { countOf } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
 import { durations } from '../../../../host/durations.ts';
 import type { Checker, Violation } from '../../../history/checker.ts';
@@ -13,7 +12,7 @@ import type { Sharded } from '../../driver/sharded.ts';
 import { outage } from '../../goals/placementScenarios.ts';
 import { situations } from '../../goals/placementSituations.ts';
 import type { StoreCheck, StoreGoal } from '../../goals/shorthands.ts';
-import { shortfallIn } from '../../state/copies.ts';
+import { countWith, shortfallIn } from '../../state/copies.ts';
 import { Data } from '../../state/data.ts';
 import { type Dataset, nameOf, type Write } from '../../state/dataset.ts';
 import { isSettled, Layout } from '../../state/layout.ts';
@@ -31,10 +30,7 @@ function shortfallOf(write: Write, set: Dataset, { holders }: Layout): Violation
     const kind = write.item === undefined ? 'replica keeps a deleted key' : 'replica keeps an old value';
     return { ...proof, kind, message: `${old.node} has ${old.held.get(write.key)?.item} after ${nameOf(write)}` };
   }
-  const nodes = counted(
-    countOf(copies, (copy) => copy.shows(write)),
-    'node',
-  );
+  const nodes = counted(countWith(write, copies), 'node');
   return {
     ...proof,
     kind: 'complete replica lacks writes',

@@ -4,6 +4,7 @@
  * shard (LB-14). Listings that a fault such as a partition has made unreliable are not judged.
  */
 
+import type { Situation } from '../../../../../engine/search/index.ts';
 import { referenceSlotRules } from '../../../../../model/slots/rules.ts';
 import { grouped } from '../../../../../model/util/lists.ts';
 import { counted } from '../../../../../model/util/words.ts';
@@ -53,7 +54,7 @@ function slotChecker({ limits }: Sharded): Checker {
   return (context) => {
     const layout = context.view(Layout);
     const watched = new Map<SeenCopy, { readonly line: number; readonly placement: Placement }>();
-    const noteQueue = (situation: string, slow: SeenCopy, line: number, counts: (copy: Copy) => boolean): void => {
+    const noteQueue = (situation: Situation, slow: SeenCopy, line: number, counts: (copy: Copy) => boolean): void => {
       const later = layout.ended.filter((each) => each.line > line && counts(each));
       const distinct = [...grouped([slow, ...later], ({ shard, to }) => `${shard} ${to}`).values()].map(
         ([first]) => first,
@@ -148,7 +149,12 @@ function slotGoals(driver: Sharded): readonly StoreGoal<Sharded>[] {
 /** No node has more copies at once than its limit. */
 export const slots: StoreCheck<Sharded> = {
   properties: [
-    { id: 'SL-1', title: 'no node sends or receives more copies at once than its limit', subjects: ['slots'] },
+    {
+      id: 'SL-1',
+      title: 'no node sends or receives more copies at once than its limit',
+      subjects: ['slots'],
+      declaredBy: 'limits',
+    },
   ],
   checker: slotChecker,
   goals: slotGoals,

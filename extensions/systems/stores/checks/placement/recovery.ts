@@ -4,6 +4,7 @@
  * (SL-4).
  */
 
+import type { Situation } from '../../../../../engine/search/index.ts';
 import type { Checker, Violation } from '../../../history/checker.ts';
 import type { Waited } from '../../../history/events.ts';
 import { seconds } from '../../../history/run.ts';
@@ -37,7 +38,7 @@ function checker(driver: Sharded): Checker {
   return (context) => {
     const [layout, outages, data] = [context.view(Layout), context.view(Outages), context.view(Data)];
     /** The situations of the copies that were interrupted since the cluster last settled, with their lines. */
-    const broken = new Map<string, readonly number[]>();
+    const broken = new Map<Situation, readonly number[]>();
     let hadReplicas = false;
     const noteStop = (node: string, line: number): void => {
       hadReplicas = layout.holders.includes(node);

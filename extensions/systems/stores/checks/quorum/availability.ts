@@ -41,6 +41,8 @@ function hintFor(driver: Replicated, outages: Outages): string {
 
 /** Judges each wait for a `write` or a `read` under faults, and for `service` without them. */
 class Availability {
+  private readonly driver: Replicated;
+  private readonly context: CheckContext;
   /** For each wait of this scenario that may have been stuck on nodes which hang, those nodes. */
   readonly #stalls = { write: [] as (readonly string[])[], read: [] as (readonly string[])[] };
   /** The line of the last read of the application that was refused, and not merely left hanging. */
@@ -53,10 +55,9 @@ class Availability {
   readonly #outages: Outages;
   readonly #membership: Membership;
 
-  constructor(
-    private readonly driver: Replicated,
-    private readonly context: CheckContext,
-  ) {
+  constructor(driver: Replicated, context: CheckContext) {
+    this.driver = driver;
+    this.context = context;
     this.#data = context.view(Data);
     this.#outages = context.view(Outages);
     this.#membership = context.view(Membership);

@@ -36,6 +36,8 @@ import { followersCrash } from './availability.ts';
 type Wait = Waited & HistoryEvent;
 
 class Convergence {
+  private readonly driver: Replicated;
+  private readonly context: CheckContext;
   /** The nodes that got an empty disk since the last check, each with the line of that. */
   readonly replaced = new Map<string | undefined, number>();
   readonly #data: Data;
@@ -43,10 +45,9 @@ class Convergence {
 
   private readonly nodes: readonly string[];
 
-  constructor(
-    private readonly driver: Replicated,
-    private readonly context: CheckContext,
-  ) {
+  constructor(driver: Replicated, context: CheckContext) {
+    this.driver = driver;
+    this.context = context;
     this.nodes = context.view(Outages).members;
     this.#data = context.view(Data);
     this.#rounds = context.view(Rounds);
@@ -80,7 +81,7 @@ class Convergence {
       : 'replica lost writes';
     const advice = this.driver.repair
       ? ''
-      : '; if the design repairs only later or on demand, declare lazyRepair or add repair';
+      : '; that is a bug, unless the design leaves such gaps to a later repair (only then declare lazyRepair or add repair)';
     return [
       { property, kind, lines, message: `${lack}, although it has the later ${data.newest.key} ${waited}${advice}` },
     ];
@@ -176,6 +177,21 @@ function lostInTurn(driver: Replicated): readonly StoreGoal<Replicated>[] {
   ];
 }
 
+/** The few writes of a simulated outage may all miss the old keys, so it has a second scenario with enough of them. */
+function missedDeletion(missed: StoreGoal<Replicated>, { isSimulated }: Replicated): StoreGoal<Replicated> {
+  const many = { do: 'write', count: 60 } as const;
+  const longer = scenario(
+    'follower-misses-keys',
+    'a follower misses many writes',
+    writers,
+    many,
+    stop('follower1'),
+    many,
+  );
+  const scenarios = isSimulated ? [...missed.scenarios, ...longer] : missed.scenarios;
+  return { ...missed, properties: ['SC-24'], situation: situations.deletedInOutage, scenarios };
+}
+
 function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const survivesOutage = toleratedOutages(driver) > 0;
   const outage = [writers, stop('follower1'), write];
@@ -204,7 +220,7 @@ function goals(driver: Replicated): readonly StoreGoal<Replicated>[] {
   const hasFailover = driver.fixedLeader === undefined && driver.dynamicQuorum !== true;
   return [
     missed,
-    ...(survivesOutage && hasKeys ? [{ ...missed, properties: ['SC-24'], situation: situations.deletedInOutage }] : []),
+    ...(survivesOutage && hasKeys ? [missedDeletion(missed, driver)] : []),
     ...(survivesOutage && hasFailover ? [abandonedWrite(driver)] : []),
     ...(survivesOutage && driver.compact ? [compacted] : []),
     emptied,

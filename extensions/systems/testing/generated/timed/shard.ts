@@ -50,16 +50,19 @@ const GOLDEN_RATIO = 1.618;
 
 /** Tells whether a condition has held without a break for some time. */
 class Timeout {
+  private readonly machines: Machines;
+  private readonly ms: number | undefined;
+  private readonly spreadMs: number;
   hasPassed = false;
   #cancel: (() => void) | undefined;
   #runs = 0;
 
   /** @param ms without it, the timeout never passes. */
-  constructor(
-    private readonly machines: Machines,
-    private readonly ms: number | undefined,
-    private readonly spreadMs = 0,
-  ) {}
+  constructor(machines: Machines, ms: number | undefined, spreadMs = 0) {
+    this.machines = machines;
+    this.ms = ms;
+    this.spreadMs = spreadMs;
+  }
 
   runWhile(holds: boolean): void {
     if (holds && this.ms !== undefined) {
@@ -77,6 +80,8 @@ class Timeout {
 
 /** The store calls `react` after everything that has happened. */
 export class Shard {
+  private readonly design: TimedDesign;
+  private readonly machines: Machines;
   isHandingOver = false;
   /** How often the leader has shipped its log to all nodes. */
   shipments = 0;
@@ -88,12 +93,9 @@ export class Shard {
   readonly #stepDown: Timeout;
   readonly #eviction: Timeout;
 
-  constructor(
-    private readonly design: TimedDesign,
-    private readonly machines: Machines,
-    leader: string,
-    followers: readonly string[],
-  ) {
+  constructor(design: TimedDesign, machines: Machines, leader: string, followers: readonly string[]) {
+    this.design = design;
+    this.machines = machines;
     const empty = (node: string): Copy => ({ node, log: undefined, saved: undefined, term: 0, hasDiverged: false });
     this.#leader = empty(leader);
     this.#copies = [this.#leader, ...followers.map(empty)];

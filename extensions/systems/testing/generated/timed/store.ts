@@ -16,6 +16,7 @@ const AGEING = 0.2;
 const PROOF = 'it took effect';
 
 class TimedStore implements Machines, Insight {
+  private readonly design: TimedDesign;
   readonly nodes: readonly string[];
   readonly account: TrueAccount;
   readonly #shards: readonly Shard[];
@@ -33,7 +34,8 @@ class TimedStore implements Machines, Insight {
   #savedMs = performance.now();
   #unsaved = 0;
 
-  constructor(private readonly design: TimedDesign) {
+  constructor(design: TimedDesign) {
+    this.design = design;
     const { size, shards, firstLeader, isReplicated, shipMs, saveMs, phase } = design;
     this.nodes = [...'abc'.slice(0, size)];
     this.#shards = Array.from({ length: shards }, (_, nth) => {
