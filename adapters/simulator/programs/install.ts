@@ -24,7 +24,6 @@ export const installPrograms = installer(() => {
   interceptDriverProcess();
   interceptPermanentPatches();
   interceptSubscriptions();
-  intercept(process, 'cwd', (simulated, _, real) => programOf(simulated)?.process.cwd() ?? real());
   intercept(os, 'tmpdir', (simulated, _, real) => programOf(simulated)?.process.env.TMPDIR ?? real());
   intercept(os, 'homedir', (simulated, _, real) => programOf(simulated)?.process.env.HOME ?? real());
   for (const [name, answer] of Object.entries(MACHINE))
@@ -42,6 +41,7 @@ export const installPrograms = installer(() => {
     const own = programOf(simulated)?.process;
     return own === undefined ? real.apply(self, args) : Reflect.apply(Reflect.get(own, 'emitWarning'), own, args);
   });
-  for (const name of ['argv', 'execArgv', 'env', 'stdout', 'stderr'] as const)
+  // Packages such as graceful-fs replace `cwd` with a function that remembers one answer, which must not become that of every program.
+  for (const name of ['argv', 'execArgv', 'cwd', 'env', 'stdout', 'stderr'] as const)
     interceptProperty(process, name, (simulated, real) => programOf(simulated)?.process[name] ?? real());
 });

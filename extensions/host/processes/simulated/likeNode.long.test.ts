@@ -14,9 +14,12 @@ import { modules, processes } from './testing/samples.ts';
 
 const tsx = pathToFileURL(realpathSync('node_modules/tsx/dist/loader.mjs')).href;
 
-// The kit registers tsx to read a user's TypeScript, and no program may notice that.
+// No program may notice what is loaded outside the simulation. The kit registers tsx to read a user's TypeScript,
+// and graceful-fs, which testcontainers brings, replaces `process.cwd` with a function that remembers its first answer.
 beforeAll(async () => {
+  installPrograms();
   await loadModule('examples/typescript/adapter.ts');
+  await import('testcontainers');
 });
 
 test.each(Object.entries({ ...modules, ...processes }))('as on Node.js, at each start: %s', async (_, sample) => {
@@ -30,7 +33,6 @@ test.each(Object.entries({ ...modules, ...processes }))('as on Node.js, at each 
   const real = spawnSync(process.execPath, args, { cwd, env, input: sample.input ?? '', encoding: 'utf8' });
   const expected = { output: real.stdout, ending: real.signal ? { signal: real.signal } : { code: real.status } };
 
-  installPrograms();
   const world = new World({ seed: 1 });
   for (const node of ['a', 'b']) {
     const printed = ['', '', ''];
