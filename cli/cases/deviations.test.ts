@@ -26,7 +26,7 @@ const reportOn = (flaw: ClusterFlaw) =>
 async function reportWith(listed: DatedList, system: OpenSystem, nemesis: readonly string[]) {
   const record = await inFakeTime(async () => {
     const open = withNemesis(system, nemesis);
-    const target = await openTarget(open, undefined, { nemesis });
+    const target = await openTarget(open, {}, { nemesis });
     const options = { seed: 1, runs: 0, shrinkExecutions: 0, bail: true };
     const searching = searchCases(target, { ...options, isListed: (each) => isListed(listed, each) });
     const result = await searching.finally(() => target.close?.());

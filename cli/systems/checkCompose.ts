@@ -9,10 +9,11 @@ import { layoutOf } from '../../extensions/systems/compose/backup/layout.ts';
 import { missingFiles } from '../../extensions/systems/compose/copy/notes.ts';
 import { storageFor } from '../../extensions/systems/compose/copy/storage.ts';
 import { checkFurtherBlock } from '../../extensions/systems/compose/file/block.ts';
-import { clusterIn } from '../../extensions/systems/compose/file/cluster.ts';
+import { clustersIn } from '../../extensions/systems/compose/file/cluster.ts';
 import { type ComposeFiles, placed, readComposeFiles } from '../../extensions/systems/compose/file/read.ts';
 import { runbooksOf } from '../../extensions/systems/compose/file/runbooks.ts';
 import { isObject } from '../../model/util/json.ts';
+import { distinctBy } from '../../model/util/lists.ts';
 import { type CheckedFile, checkedAs } from '../files/checkedFile.ts';
 
 /**
@@ -40,9 +41,12 @@ export async function checkComposeFiles(target: string): Promise<CheckedFile> {
  * @throws DataError
  */
 export async function checkMerged(files: ComposeFiles): Promise<readonly PlacedFlaw[]> {
-  const cluster = clusterIn(files);
-  for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
-  const layout = layoutOf(cluster);
-  if (layout !== undefined) storageFor(layout.cluster, new Map());
-  return placed(files, [...missingFiles(cluster), ...(files.warnings ?? [])]);
+  const clusters = clustersIn(files);
+  for (const cluster of clusters) {
+    for (const each of [cluster, ...(await runbooksOf(cluster)).stages]) storageFor(each, new Map());
+    const layout = layoutOf(cluster);
+    if (layout !== undefined) storageFor(layout.cluster, new Map());
+  }
+  const missing = distinctBy(clusters.flatMap(missingFiles), ({ pointer, found }) => `${pointer} ${found}`);
+  return placed(files, [...missing, ...(files.warnings ?? [])]);
 }

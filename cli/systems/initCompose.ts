@@ -8,6 +8,7 @@ import { join, relative, sep } from 'node:path';
 import { parse } from 'yaml';
 import { type AsWritten, valuesAsWritten } from '../../extensions/systems/compose/file/asWritten.ts';
 import { namedFiles, usualNames } from '../../extensions/systems/compose/file/names.ts';
+import { backupServicesIn } from '../../extensions/systems/compose/file/parts.ts';
 import { proposalFor } from '../../extensions/systems/compose/file/proposal.ts';
 import {
   type ComposeFiles,
@@ -58,8 +59,8 @@ function withBlock(files: ComposeFiles, block: string, { sources = [] }: AsWritt
   };
   const proposed: unknown = parse(block, resolved)['x-tabletproof'];
   const { project, allProfiles = project } = files;
-  const backup: unknown = Object(Object(proposed).backup).service;
-  const named = Object.entries(allProfiles.services).filter(([name]) => name === backup);
+  const backups = backupServicesIn({ ...project, 'x-tabletproof': proposed });
+  const named = Object.entries(allProfiles.services).filter(([name]) => backups.includes(name));
   const services = { ...project.services, ...Object.fromEntries(named) };
   return { ...files, project: withReferencesFilled({ ...allProfiles, services, 'x-tabletproof': proposed }) };
 }
@@ -84,9 +85,9 @@ export async function composeStart(given: string | undefined, folder: string): P
     };
 
   const written = valuesAsWritten(merged);
-  const { block, protocol, doubt, switchover } = proposalFor(project, merged.allProfiles, written);
+  const { block, packages: ofClients, doubt, switchover } = proposalFor(project, merged.allProfiles, written);
   const all = [...own, fromRoot(join(folder, 'tabletproof.yaml'))];
-  const packages = ['testcontainers', protocol?.library?.name ?? []].flat().join(' ');
+  const packages = ['testcontainers', ...ofClients].join(' ');
   const advice =
     doubt === undefined
       ? [

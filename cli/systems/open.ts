@@ -42,7 +42,7 @@ function offeringChanges(
     const isOver = (): boolean => signal?.aborted === true || performance.now() > lastMs;
     const fixedScenario = (id: string | undefined) =>
       target.goals?.flatMap(({ cases }) => cases).find((each) => each.id === id)?.scenario;
-    const asking = changes.changesAfter(record, seen?.first, { ...request, nemesis, isOver, fixedScenario });
+    const asking = changes.changesAfter(record, seen, { ...request, nemesis, isOver, fixedScenario });
     trying = asking;
     return asking;
   };
@@ -80,7 +80,7 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
   };
   if (options.simulate ?? cases.some((each) => Object.hasOwn(Object(each), 'seed')))
     return openSimulated(name, options).catch(onError);
-  const { open: plain, backups, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
+  const { open: plain, further = {}, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;
@@ -94,5 +94,5 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
     isOver,
   };
   const withChanges = (target: SearchedSystem) => offeringChanges(target, seen, { nemesis, signal, endMs });
-  return openTarget(open, backups, chosen, options.cases).then(withChanges, onError);
+  return openTarget(open, further, chosen, options.cases).then(withChanges, onError);
 }

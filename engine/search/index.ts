@@ -8,6 +8,7 @@ export { addCell, type GridCell } from './cases/grid.ts';
 export { type CaseLimits, caseLimits, type GivenLimits } from './cases/limits.ts';
 export { type CaseOccurrence, distinctOccurrences, occurrenceOf } from './cases/listed.ts';
 export { failedFirst, type GoalObstacle, obstacleIds, obstacles } from './cases/obstacles.ts';
+export * from './cases/parts.ts';
 export {
   addChecked,
   addSummaries,

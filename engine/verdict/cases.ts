@@ -8,8 +8,10 @@
  */
 
 import { type SubjectName, subjectNames } from '../../model/subjects.ts';
+import { distinctBy } from '../../model/util/lists.ts';
 import { type Claim, factsOf, type UnprovenClaim, unseenIn } from '../search/cases/facts.ts';
 import { occurrenceOf } from '../search/cases/listed.ts';
+import { staysAliveBeside } from '../search/cases/parts.ts';
 import {
   type CaseFinding,
   type CaseGoalResult,
@@ -21,7 +23,6 @@ import {
   leavesDoubt,
   propertiesBrokenBy,
 } from '../search/cases/result.ts';
-import { staysAlive } from '../search/cases/target.ts';
 import { checked, notJudged, type PromiseRecord, promised, WHOLE_RUN, waived } from '../search/evidence/records.ts';
 import type { AppliedList } from './entries.ts';
 import { type GoalResult, goalRecords } from './goals.ts';
@@ -132,7 +133,7 @@ function judgedProperties(
   const broken = findings
     .filter((each) => each.status === 'violation' || each.failure.isListed || leavesDoubt(each))
     .flatMap(propertiesBrokenBy);
-  const unlisted = [...notSelected, staysAlive];
+  const unlisted = [...notSelected, ...distinctBy(broken.map(staysAliveBeside), ({ id }) => id)];
   const further = unlisted.filter(({ id }) => broken.includes(id) && !properties.some((each) => each.id === id));
   return [...properties, ...further];
 }

@@ -4,8 +4,9 @@ import type { CaseFinding } from '../../engine/search/index.ts';
 import type { Wording } from '../outline/headline.ts';
 import { listed } from '../outline/sentences.ts';
 import { amount, figure } from './figures.ts';
-import type { DescribedCase } from './kind.ts';
+import type { DescribedCase, Searched } from './kind.ts';
 import { inOwnWords } from './ownWords.ts';
+import { partNamed, searchOfPart, violatingParts } from './parts.ts';
 import type { CaseRecord } from './record.ts';
 
 /** A headline names so many. */
@@ -23,7 +24,9 @@ export function caseWording(
     name: systemName,
     trial: trialText(record),
     caveat: untriedText(record),
-    harms: (systemName ?? result.totals) && `${harmsText(record)}${where}`,
+    harms: record.parts ? harmsOfParts(record) : (systemName ?? result.totals) && `${harmsText(record)}${where}`,
+    leftOut: leftOutText(record),
+    isPartial: Boolean(record.untestedParts?.length),
     clearest: counterexamples[0]?.property,
     whyUnknown,
   };
@@ -50,9 +53,29 @@ export function harmOf({ scenario, failure }: Pick<CaseFinding<DescribedCase>, '
   return scenario.harm ?? failure.kind;
 }
 
+/** The harms of the worst store, and how the others have fared. */
+function harmsOfParts(record: CaseRecord): string {
+  const [worst = '', ...others] = violatingParts(record);
+  const rest = (record.parts ?? []).map(({ name }) => name).filter((name) => ![worst, ...others].includes(name));
+  return [
+    `in ${partNamed(record, worst).title}, ${harmsText(record, searchOfPart(record, worst))}.`,
+    ...(others.length > 0 ? [`There are violations in ${listed(others)} too.`] : []),
+    ...(rest.length > 0 ? [`None was found in ${listed(rest)}.`] : []),
+  ].join(' ');
+}
+
+/** What the owner has and the verdict says nothing about. The lines on what was not tried give the reasons. */
+function leftOutText({ untestedParts = [], caches = [] }: CaseRecord): string {
+  const untested = untestedParts.map((line) => line.replace(/ \(.*/s, ''));
+  return [
+    untested.length > 0 ? ` Not checked: ${listed(untested)}.` : '',
+    caches.length > 0 ? ` Declared a cache, whose loss is accepted: ${listed(caches)}.` : '',
+  ].join('');
+}
+
 /** The gravest harms without their causes, which the findings give. */
-function harmsText(record: CaseRecord): string {
-  const violations = record.result.findings.filter(({ status }) => status === 'violation');
+function harmsText(record: CaseRecord, { result }: Searched = record): string {
+  const violations = result.findings.filter(({ status }) => status === 'violation');
   const harms = [...new Set(violations.map((each) => inOwnWords(record, harmOf(each).replace(/,.*/s, ''))))];
   return [...harms.slice(0, MOST_HARMS), ...(harms.length > MOST_HARMS ? ['and more'] : [])].join('; ');
 }

@@ -1,10 +1,14 @@
 /** The parts of `report.html` that come from histories. */
 import type { Citation, Claim, Cost, Evidence, Incident, RunSummary, Totals } from '../../engine/search/index.ts';
+import { partNamedBy } from '../../engine/search/index.ts';
 import { distinctBy, sumOf } from '../../model/util/lists.ts';
 import { type Content, folded, html, table } from '../html/markup.ts';
+import { isOpen } from '../summary.ts';
+import { capitalized } from '../text.ts';
 import { amount, citationText, durationText, figure } from './figures.ts';
-import { cellsOf, foldedRows, incidentTables } from './incidents.ts';
+import { cellsOf, foldedRows, headsOf } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
+import { partNamed, violatingParts } from './parts.ts';
 import { latencyPlot } from './plot.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import { eventTable, LOST_FILE, scenarioTable } from './text.ts';
@@ -102,11 +106,24 @@ function runOf({ evidence }: Cost, summaries: readonly RunSummary[]): RunSummary
   return summaries.find(({ file, lines: [from = 0, to = 0] }) => file === evidence.file && from <= last && last <= to);
 }
 
+/** What stands above the rows of one of several stores: what it is, and its own verdict. */
+function partHeading({ record, result }: CaseReport, part: string): Content {
+  const own = result.properties.filter(({ id }) => partNamedBy(id) === part);
+  const verdicts = [
+    { isSo: violatingParts(record).includes(part), tone: 'bad', text: 'violation' },
+    { isSo: own.some(isOpen), tone: 'warn', text: 'no verdict' },
+    { isSo: own.some(({ verdict }) => verdict === 'fail'), tone: 'warn', text: 'known bugs' },
+  ];
+  const { tone, text } = verdicts.find(({ isSo }) => isSo) ?? { tone: 'good', text: 'conforms' };
+  return html`<h3>${capitalized(partNamed(record, part).title)} <span class="tag ${tone}">${text}</span></h3>`;
+}
+
 /** The table of `report.html`. Each row opens to the plots and the events of its worst cases, or to the rows that it stands for. */
 export function incidentSection(report: CaseReport): Content {
   const { record } = report;
-  const [heads] = incidentTables(record, 'folded')[0] ?? [];
-  if (heads === undefined) return false;
+  const folds = foldedRows(record);
+  if (folds.length === 0) return false;
+  const heads = headsOf(record);
   const spans = (cells: readonly string[]): Content => cells.map((cell) => html`<span>${cell}</span>`);
   const row = (incident: Incident): Content => {
     const measured = incident.costs.filter(({ harm }) => harm >= 0);
@@ -117,9 +134,13 @@ export function incidentSection(report: CaseReport): Content {
     const proofs = measured.map(({ evidence }) => evidenceBlock(report, evidence));
     return folded(spans(cellsOf(record, [incident], heads.slice(1))), [plots, proofs]);
   };
-  const rows = foldedRows(record).map(({ incidents, cells }) =>
-    incidents.length === 1 ? incidents.map(row) : folded(spans(cells), incidents.map(row)),
-  );
+  const rows = folds.map(({ incidents, cells }, nth) => {
+    const part = incidents[0]?.part;
+    return [
+      part !== undefined && part !== folds[nth - 1]?.incidents[0]?.part && partHeading(report, part),
+      incidents.length === 1 ? incidents.map(row) : folded(spans(cells), incidents.map(row)),
+    ];
+  });
   return html`<section class="incidents" aria-label="What happened, and what it cost">
     <div class="heads">${spans(heads)}</div>${rows}
     <p class="soft">Each cell shows the worst case that clients saw. A row opens to its evidence.</p></section>`;

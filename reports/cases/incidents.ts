@@ -1,9 +1,10 @@
 /** The table with which a report begins: a row for each thing that has happened to the target, and what it has cost. */
-import type { Cost, Incident } from '../../engine/search/index.ts';
+import { type Cost, type Incident, idInPart } from '../../engine/search/index.ts';
 import { grouped, sumOf } from '../../model/util/lists.ts';
 import { figure } from './figures.ts';
 import type { Searched } from './kind.ts';
 import { inOwnWords } from './ownWords.ts';
+import { partOfFinding, searchOfPart, violatingParts } from './parts.ts';
 import type { CaseRecord } from './record.ts';
 
 /** Heads and rows as text. */
@@ -23,6 +24,9 @@ export const WRITES_LOST = 'acknowledged writes lost';
 export const WRITES_STALLED = 'writes stalled';
 
 const FIRST_HEAD = 'what happened';
+
+/** The head of the column that names the store, if there are several. */
+const PART_HEAD = 'service';
 
 /** Times fold into one row only if the same two of these lie around them, so that a hiccup is not shown as an outage. */
 const ORDERS_MS = [3000, 30_000];
@@ -69,18 +73,33 @@ function notCharged(row: Incident): Incident {
   return { ...row, costs };
 }
 
-/** The most harmful come first, by the first column in which two differ. */
-export function incidentsIn(record: Searched): readonly Incident[] {
+function rowsOfPart(whole: Searched, part: string | undefined): readonly Incident[] {
+  const record = searchOfPart(whole, part);
   const measured = record.result.totals?.incidents ?? [];
   const losesAnyway = record.result.findings.some(
     ({ status, scenario }) => status === 'violation' && scenario.isFaultless,
   );
-  const incidents = [...(losesAnyway ? measured.map(notCharged) : measured), ...rowsOfFindings(record, measured)];
+  const further = rowsOfFindings(record, measured).map((row) =>
+    part === undefined ? row : { ...row, part, id: idInPart(part, row.happened) },
+  );
+  return [...(losesAnyway ? measured.map(notCharged) : measured), ...further];
+}
+
+/**
+ * The most harmful come first, by the first column in which two differ. The rows of one store stay together, and the
+ * stores with a violation come before the others.
+ */
+export function incidentsIn(record: Searched): readonly Incident[] {
+  const { totals, findings } = record.result;
+  const parts = new Set([...(totals?.incidents ?? []).map(({ part }) => part), ...findings.map(partOfFinding)]);
+  const incidents = [...parts].flatMap((part) => rowsOfPart(record, part));
   const columns = columnsOf(incidents);
   const harm = (incident: Incident, column: string): number => Math.max(0, costIn(incident, column)?.harm ?? 0);
-  return incidents.toSorted(
+  const sorted = incidents.toSorted(
     (one, other) => columns.map((column) => harm(other, column) - harm(one, column)).find(Boolean) ?? 0,
   );
+  const worstFirst = new Set([...violatingParts(record), ...sorted.map(({ part }) => part)]);
+  return [...worstFirst].flatMap((part) => sorted.filter((row) => row.part === part));
 }
 
 /** Whether nothing was lost or damaged, and the target is known to have come back. Such a row has cost only time. */
@@ -135,7 +154,7 @@ export function foldedRows(record: CaseRecord): readonly FoldedRow[] {
   const columns = columnsOf(all);
   const keyOf = (incident: Incident): unknown =>
     isHarmless(incident)
-      ? [isPowerLoss(incident), ...columns.map((column) => resultOf(costIn(incident, column)))].join('\n')
+      ? [incident.part, isPowerLoss(incident), ...columns.map((column) => resultOf(costIn(incident, column)))].join('\n')
       : incident;
   return [...grouped(all, keyOf).values()].map((incidents) => ({
     incidents,
@@ -143,13 +162,22 @@ export function foldedRows(record: CaseRecord): readonly FoldedRow[] {
   }));
 }
 
-/** The table as text. There is none if the target records no incidents. */
+/** The heads of the table without that of the stores, which a page names above their rows. */
+export function headsOf(record: CaseRecord): readonly string[] {
+  return [FIRST_HEAD, ...columnsOf(incidentsIn(record))];
+}
+
+/** The table as text, with the name of each store at the first of its rows. There is none if the target records no incidents. */
 export function incidentTables(record: CaseRecord, extent: 'folded' | 'whole'): readonly Table[] {
   const all = incidentsIn(record);
+  if (all.length === 0) return [];
   const columns = columnsOf(all);
-  const rows =
+  const rows: readonly FoldedRow[] =
     extent === 'folded'
-      ? foldedRows(record).map(({ cells }) => cells)
-      : all.map((each) => cellsOf(record, [each], columns));
-  return all.length === 0 ? [] : [[[FIRST_HEAD, ...columns], rows]];
+      ? foldedRows(record)
+      : all.map((each) => ({ incidents: [each], cells: cellsOf(record, [each], columns) }));
+  if (record.parts === undefined) return [[headsOf(record), rows.map(({ cells }) => cells)]];
+  const groups = [...grouped(rows, ({ incidents }) => incidents[0]?.part)];
+  const named = groups.flatMap(([part, own]) => own.map(({ cells }, nth) => [nth === 0 ? part : '', ...cells]));
+  return [[[PART_HEAD, ...headsOf(record)], named]];
 }

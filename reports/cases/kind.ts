@@ -72,6 +72,13 @@ export interface ListedFault {
   readonly targets?: readonly string[] | undefined;
 }
 
+/** One of several stores of a target. Its ids begin with its name. */
+export interface ListedPart {
+  readonly name: string;
+  /** What its owner calls it, such as `the service db (database shop)`. */
+  readonly title: string;
+}
+
 /** Something that another machine could try. */
 export interface MachineLimit {
   /** Its name in `notPromised`. */
@@ -99,6 +106,12 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly machineLimits?: readonly MachineLimit[] | undefined;
   /** What its owner calls it, such as `the service db`. Headlines have that in place of the value of `--target`. */
   readonly systemName?: string | undefined;
+  /** Its stores, if it has several. */
+  readonly parts?: readonly ListedPart[] | undefined;
+  /** What its owner has and the run leaves out, each with its remedy in parentheses. The headline names them. */
+  readonly untestedParts?: readonly string[] | undefined;
+  /** The services that are left out because their owner has declared them caches. */
+  readonly caches?: readonly string[] | undefined;
   /** Whether it is a library, which reports call neither a node nor a cluster. */
   readonly isLibrary?: boolean | undefined;
   /** What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are. */

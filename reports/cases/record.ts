@@ -35,6 +35,7 @@ import type {
   CaseKind,
   DescribedCase,
   ListedFault,
+  ListedPart,
   ListedProperty,
   OpenCaseTarget,
   ProgramLog,
@@ -59,6 +60,9 @@ export interface CaseRecord {
   readonly isLibrary?: OpenCaseTarget['isLibrary'];
   readonly isSimulated?: OpenCaseTarget['isSimulated'];
   readonly systemName?: OpenCaseTarget['systemName'];
+  readonly parts?: OpenCaseTarget['parts'];
+  readonly untestedParts?: OpenCaseTarget['untestedParts'];
+  readonly caches?: OpenCaseTarget['caches'];
   readonly changes?: Changes | undefined;
   readonly notes?: OpenCaseTarget['notes'];
   readonly faults?: OpenCaseTarget['faults'];
@@ -98,9 +102,10 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
     };
   });
   const result = { ...structuredClone(totals), findings: described };
-  const { usualLimits, pairs, isLibrary, isSimulated, systemName } = opened;
+  const { usualLimits, pairs, isLibrary, isSimulated, systemName, parts, untestedParts, caches } = opened;
   const scope = { properties, notChecked, notSelected, notTried, usualLimits, isLibrary, systemName, notes, faults };
-  return { target, baseline, seed, version, source, ...scope, pairs, isSimulated, histories, kit, result };
+  const ofParts = { parts, untestedParts, caches };
+  return { target, baseline, seed, version, source, ...scope, ...ofParts, pairs, isSimulated, histories, kit, result };
 }
 
 const property = { id: words, title: words, subjects: optional(listOf(oneOf(subjectNames))) };
@@ -179,6 +184,9 @@ export const caseRecordSchema = open<CaseRecord>({
   isLibrary: optional(flag),
   isSimulated: optional(flag),
   systemName: optional(words),
+  parts: optional(listOf(open<ListedPart>({ name: words, title: words }))),
+  untestedParts: optional(texts),
+  caches: optional(texts),
   changes: optional(changesSchema),
   notes: optional(texts),
   faults: optional(listOf(open<ListedFault>({ name: words, title: words, targets: optional(texts) }))),

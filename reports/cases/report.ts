@@ -18,8 +18,11 @@ import {
   type FindingStatus,
   factsOf,
   findingStatuses,
+  idWithinPart,
   isAwaited,
   leavesDoubt,
+  propertiesBrokenBy,
+  titleInPart,
   type Totals,
   unseenIn,
 } from '../../engine/search/index.ts';
@@ -38,6 +41,7 @@ import type { CaseKind, DescribedCase } from './kind.ts';
 import { merged } from './merging.ts';
 import { outOfTimeText } from './outOfTime.ts';
 import { inOwnWords } from './ownWords.ts';
+import { partOfFinding } from './parts.ts';
 import type { CaseRecord } from './record.ts';
 
 /** Where a report goes, and whether its search has ended. */
@@ -131,7 +135,7 @@ export function caseReport(
     claims: factsOf(marked),
     unproven: unseenIn(marked, result.properties),
     headline: headlineOf(result, wording),
-    verdictLine: gateVerdict(result) === 'unknown' ? `unknown: ${cause}` : verdictLine(result),
+    verdictLine: gateVerdict(result) === 'unknown' ? `unknown: ${cause}` : verdictLine(result, wording),
     causeOfUnknown: cause,
     extent: baseline === undefined ? extent : `${extent} The baseline is ${baseline}.`,
     totals,
@@ -160,9 +164,11 @@ function isWhole({ properties, notSelected = [] }: CaseRecord, { complete, isPar
 
 /** The target's own proposals, and then the usual repair of each violation. Undefined if there is nothing to say. */
 function changesIn({ changes, result }: CaseRecord): Changes | undefined {
-  const repairs = result.findings.flatMap(({ status, scenario: { advice } }) =>
-    status === 'violation' && advice !== undefined ? { what: advice, isTried: false } : [],
-  );
+  const repairs = result.findings.flatMap((finding) => {
+    const { advice } = finding.scenario;
+    if (finding.status !== 'violation' || advice === undefined) return [];
+    return { what: titleInPart(partOfFinding(finding), advice), isTried: false };
+  });
   const proposed = distinctBy([...(changes?.proposed ?? []), ...repairs], ({ what }) => what);
   const remarks = changes?.remarks ?? [];
   // A stored shard may have a file of untried changes, which nobody must merge.
@@ -174,7 +180,7 @@ function changesIn({ changes, result }: CaseRecord): Changes | undefined {
  * Harm to data comes first, and the milder the fault that it takes, the earlier. A missed deadline comes last. Findings
  * with a cause are otherwise in the order of their harm already.
  */
-function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<DescribedCase>[] {
+export function byHarm(findings: readonly CaseFinding<DescribedCase>[]): CaseFinding<DescribedCase>[] {
   const rank = ({ scenario, failure }: CaseFinding<DescribedCase>): number => {
     if (failure.harshness !== undefined || scenario.proof?.lost?.length) return 0;
     if (failure.cause) return 1;
@@ -222,7 +228,7 @@ function causeOfUnknown({ properties, deviations }: RunResult, result: CaseRecor
   return open[0] ? `"${open[0].title}" (${open[0].id}): ${open[0].reason}` : (unchecked ?? 'too little was checked');
 }
 
-function verdictLine(result: RunResult): string {
+function verdictLine(result: RunResult, wording: Wording): string {
   const { properties, counterexamples, baseline } = result;
   const tolerated = counterexamples.filter((each) => each.tolerated).length;
   const unknown = properties.filter(({ verdict }) => verdict === 'unknown');
@@ -235,7 +241,8 @@ function verdictLine(result: RunResult): string {
   }
   const known = tolerated === 0 ? '' : ` apart from ${counted(tolerated, 'known bug')}`;
   const left = unknown.length === 0 ? '' : `; ${counted(unknown.length, 'promise')} not checked`;
-  return `conforms${isPartial(result) ? ' in the part that was selected' : ''}${known}${left}`;
+  const checkedPart = wording.isPartial ? ' in the part that was checked' : '';
+  return `conforms${isPartial(result) ? ' in the part that was selected' : checkedPart}${known}${left}`;
 }
 
 function reportedFindings(record: CaseRecord, { properties }: RunResult, out: string, noun: string): ReportedFinding[] {
@@ -244,13 +251,14 @@ function reportedFindings(record: CaseRecord, { properties }: RunResult, out: st
   const folders = foldersOf(findings.map(({ failure }) => failure));
   return findings.map((finding, nth) => {
     const { scenario, status, failure } = finding;
+    const part = partOfFinding(finding);
     const folder = folders[nth] ?? '';
     const path = join(out, folder, 'fixture.json');
     return {
       ...finding,
       folder,
       path,
-      heading: `${leavesDoubt(finding) ? 'Not confirmed' : labels[status]}: ${failure.known ?? inOwnWords(record, harmOf(finding))} (${[failure.property, ...(finding.alsoBreaks ?? [])].join(', ')})`,
+      heading: `${leavesDoubt(finding) ? 'Not confirmed' : labels[status]}${part ? ` in ${part}` : ''}: ${failure.known ?? inOwnWords(record, harmOf(finding))} (${propertiesBrokenBy(finding).map(idWithinPart).join(', ')})`,
       expected: scenario.expected ?? properties.find(({ id }) => id === failure.property)?.title ?? failure.property,
       about: originText(finding, noun),
       command: kitCommand(

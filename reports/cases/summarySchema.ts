@@ -70,6 +70,7 @@ const bounds = open<Bounds>({ atLeast: number, atMost: optional(number) });
 
 const incident = open<Incident>({
   id: optional(words),
+  part: optional(words),
   happened: words,
   times: count,
   scenario: optional(words),

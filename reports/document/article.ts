@@ -84,7 +84,8 @@ export function summaryOf(document: ReportDocument): Article {
 }
 
 function withHead({ result, wording }: ReportDocument, lead: Blocks, body: Blocks): Article {
-  const title = `${verdictText(result)}: ${result.target}`;
+  const extent = wording.isPartial && gateVerdict(result) === 'conforms' ? ' in part' : '';
+  const title = `${verdictText(result)}${extent}: ${result.target}`;
   return { tone: verdictTones[gateVerdict(result)], title, headline: headlineOf(result, wording), lead, body };
 }
 

@@ -46,6 +46,7 @@ summary { padding: 3px 0; cursor: pointer; }
 .incidents { margin: 16px 0; }
 .incidents .heads, .incidents summary { display: grid; grid-auto-flow: column; grid-template-columns: minmax(0, 1.6fr); grid-auto-columns: minmax(0, 1fr); gap: 12px; padding: 4px 0; border-bottom: 1px solid var(--rule); font-size: 14px; }
 .incidents .heads { color: var(--soft); font-size: 13px; font-weight: bold; }
+.incidents h3 { margin: 10px 0 0; font-size: 14px; }
 .incidents summary span:first-child::before { content: "\\25B8  "; color: var(--soft); }
 .incidents [open] > summary span:first-child::before { content: "\\25BE  "; }
 .incidents details details > summary { color: var(--soft); }

@@ -20,6 +20,10 @@ export interface Wording {
   readonly trial?: string | undefined;
   /** Further sentences about a pass. */
   readonly caveat?: string | undefined;
+  /** Further sentences about any verdict, on what it does not cover. */
+  readonly leftOut?: string | undefined;
+  /** Whether a part of what the user has named was not checked. */
+  readonly isPartial?: boolean | undefined;
   /** What is wrong, in place of the promise that broke. */
   readonly harms?: string | undefined;
   /** The id of the property with the clearest finding. */
@@ -32,7 +36,7 @@ export function headlineOf(result: RunResult, wording: Wording): string {
   const { design } = result;
   const departures =
     design && ` It was checked by its own design, not by that of StarRocks: ${declarationsOf(design).join(', ')}.`;
-  return `${verdictSentence(result, wording)}${departures ?? ''}`;
+  return `${verdictSentence(result, wording)}${wording.leftOut ?? ''}${departures ?? ''}`;
 }
 
 function verdictSentence(result: RunResult, wording: Wording): string {
@@ -50,7 +54,7 @@ function verdictSentence(result: RunResult, wording: Wording): string {
 
 /** What was tested. */
 export function nameOf({ target }: RunResult, { name = target }: Wording): string {
-  return name === 'memory' ? 'the built-in reference model' : plain(name, 200);
+  return name === 'memory' ? 'the built-in reference model' : plain(name, 500);
 }
 
 function conformingHeadline(result: RunResult, wording: Wording): string {
@@ -62,10 +66,11 @@ function conformingHeadline(result: RunResult, wording: Wording): string {
   if (result.baseline !== undefined) {
     return `No worse than the baseline: ${name} broke no promise${about} that ${plain(result.baseline.target, 200)} keeps.${hasLosses ? ' Both lose data.' : ''}`;
   }
+  const conforms = wording.isPartial ? 'Conforms in part' : 'Conforms';
   const known = result.properties.filter(({ verdict }) => verdict === 'fail').length;
   if (known > 0) {
     const failed = `${known} more failed, but only in ways that are listed as known deviations`;
-    return `Conforms, except for known bugs${hasLosses ? ', some of which lose data' : ''}: ${name} kept ${counted(kept.length, 'promise')}${about}. ${failed}.`;
+    return `${conforms}, except for known bugs${hasLosses ? ', some of which lose data' : ''}: ${name} kept ${counted(kept.length, 'promise')}${about}. ${failed}.`;
   }
   const all =
     kept.length === 1
@@ -74,7 +79,7 @@ function conformingHeadline(result: RunResult, wording: Wording): string {
   const sentence = `${name} kept ${all}${trial ?? ''}.${caveat}`;
   return isPartial(result)
     ? `Conforms in part: ${sentence} That is too little to certify a whole subject.`
-    : `Conforms: ${sentence}`;
+    : `${conforms}: ${sentence}`;
 }
 
 /** Such as `broke a promise about write quorum: "..." (DU-1).` It quotes one promise, and counts the others. */

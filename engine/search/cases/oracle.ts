@@ -3,6 +3,7 @@ import type { Oracle } from '../interfaces.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext } from './context.ts';
 import { asListed, distinctOccurrences, occurrenceOf } from './listed.ts';
+import { staysAliveBeside } from './parts.ts';
 import {
   addChecked,
   addSummaries,
@@ -17,7 +18,6 @@ import {
   propertiesBrokenBy,
 } from './result.ts';
 import type { CaseFailure, Checked } from './target.ts';
-import { staysAlive } from './target.ts';
 import type { CaseTrial } from './workload.ts';
 
 /** Has the target check its runs, and keeps one finding for each kind of failure. */
@@ -172,7 +172,8 @@ export class CaseOracle<Case, Run, F extends CaseFailure>
   #found(failure: F, played: Case, run: number, source: CaseSource | undefined): CaseFinding<Case, F> {
     const { target } = this.#context;
     const { properties, notSelected = [] } = target;
-    if (!failure.isNote && ![...properties, ...notSelected, staysAlive].some(({ id }) => id === failure.property))
+    const promised = [...properties, ...notSelected, staysAliveBeside(failure.property)];
+    if (!failure.isNote && !promised.some(({ id }) => id === failure.property))
       throw new RangeError(`the target reports a failure of ${failure.property}, which is not among its properties`);
     const scenario = target.cut?.(played, failure) ?? played;
     const times = (this.findingOf(failure)?.times ?? 0) + 1;

@@ -80,6 +80,8 @@ export interface Cost<Proof = Evidence> {
 export interface Incident<Proof = Evidence> {
   /** Such as `leader/crash`. It stays the same when the row is reworded. Older reports lack it; see {@link rowId}. */
   readonly id?: string;
+  /** The part of the target that it has happened to, if that has several with names. */
+  readonly part?: string;
   readonly happened: string;
   /** 0 if its costs follow from the design, and it was not tried. */
   readonly times: number;
@@ -217,7 +219,7 @@ export function rowId({ id, happened }: Pick<Incident, 'id' | 'happened'>): stri
 export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly Incident<Proof>[] {
   const rows = [...grouped(all, rowId).values()].sort(([one], [other]) => (one.happened < other.happened ? -1 : 1));
   return rows.map((same) => {
-    const [{ id, happened }] = same;
+    const [{ id, part, happened }] = same;
     const columns = grouped(
       same.flatMap(({ costs }) => costs),
       ({ column }) => column,
@@ -230,6 +232,7 @@ export function worstIncidents<Proof>(all: readonly Incident<Proof>[]): readonly
     const times = sumOf(same.map((each) => each.times));
     return {
       ...(id && { id }),
+      ...(part && { part }),
       happened,
       times,
       ...(scenario && { scenario, scenarioId }),

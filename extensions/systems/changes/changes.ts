@@ -4,11 +4,14 @@
  * names the budget that would accept a loss.
  */
 
-import { distinctBy } from '../../../model/util/lists.ts';
+import { titleInPart } from '../../../engine/search/index.ts';
+import { distinctBy, grouped } from '../../../model/util/lists.ts';
 import type { ChangeRequest, Changes } from '../../../reports/cases/changes.ts';
 import type { Searched } from '../../../reports/cases/kind.ts';
+import { searchOfPart, violatingParts } from '../../../reports/cases/parts.ts';
+import { byHarm } from '../../../reports/cases/report.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
-import type { FirstCopy } from '../compose/open.ts';
+import type { ComposeApplication, FirstCopy } from '../compose/open.ts';
 import { budgetRemarks } from './budget.ts';
 import { namedVolumes, volumesForMemory } from './containers.ts';
 import { adviceOfRows, type Harm, harmsIn, lossRowsIn, weaknessesOf } from './harms.ts';
@@ -39,7 +42,10 @@ interface Tried extends Rehearsed {
 const NOT_TRIED: Tried = { outcome: { accepted: [], ended: [], stayed: new Map() } };
 
 /** How changes are sought. */
-export type ChangeOptions = TrialOptions & ChangeRequest;
+export interface ChangeOptions extends TrialOptions, ChangeRequest {
+  /** The other store of the file that has had the trial of this run. */
+  readonly triedInstead?: string | undefined;
+}
 
 function instructionFor(site: TrialSite, proposal: Proposal): string {
   const nodes = nodesOf(proposal);
@@ -176,7 +182,9 @@ function fileFor(site: TrialSite, plan: MigrationPlan, name: string): Changes['f
 /** No script changes the block, which may lie in a file that the deployment does not have. */
 function remarksOnBlock(site: TrialSite, { proposals }: MigrationPlan): readonly string[] {
   const keys = Object.entries(overridesOf(site, proposals)['x-tabletproof']).map((pair) => pair.join(': '));
-  return keys.length === 0 ? [] : [`To test the changed deployment, say \`${keys.join(', ')}\` in x-tabletproof.`];
+  const { store } = site.cluster.files;
+  const place = store === undefined ? 'in' : `for the store ${store} in`;
+  return keys.length === 0 ? [] : [`To test the changed deployment, say \`${keys.join(', ')}\` ${place} x-tabletproof.`];
 }
 
 async function changesAt(site: TrialSite, record: Searched, options: ChangeOptions): Promise<Changes> {
@@ -218,7 +226,7 @@ async function changesAt(site: TrialSite, record: Searched, options: ChangeOptio
       ...(problem === undefined ? [] : [remarkOnRehearsal(outcome, problem)]),
       ...new Set(plan.proposals.flatMap(({ note }) => note ?? [])),
       ...remarksOnBlock(site, plan),
-      ...remarksOnUntried(site, untried, !options.mayTry || options.isOver()),
+      ...remarksOnUntried(site, untried, !options.mayTry || options.isOver(), options.triedInstead),
       ...remarksOnTrial(outcome),
       ...remarksOnRest(site, rest, outcome),
       ...budgetRemarks(rest.flatMap(({ row }) => row ?? [])),
@@ -228,15 +236,41 @@ async function changesAt(site: TrialSite, record: Searched, options: ChangeOptio
   };
 }
 
-/** @param copy what was seen of the cluster, if the target is a compose file that has come up. */
-export async function changesAfter(
-  record: Searched,
-  copy: FirstCopy | undefined,
-  options: ChangeOptions,
-): Promise<Changes> {
+/** @param copy what was seen of the cluster, if the store is one of a compose file and has come up. */
+async function changesOfStore(record: Searched, copy: FirstCopy | undefined, options: ChangeOptions): Promise<Changes> {
   const changes: Changes = copy
     ? await changesAt(await siteOf(copy), record, options)
     : { proposed: [], remarks: budgetRemarks(lossRowsIn(record)) };
   const repairs = adviceOfRows(record).map((what) => ({ what, isTried: false }));
   return { ...changes, proposed: [...changes.proposed, ...repairs] };
+}
+
+/**
+ * The changes of all stores, with the worst store first. A script is rehearsed for the files as they are, and would
+ * refuse them after another script has patched them. So only the first store whose trial succeeds gets one.
+ * @param seen what each store has shown of itself, if the target is a compose file.
+ */
+export async function changesAfter(
+  record: Searched,
+  seen: ComposeApplication['seenOfStores'] | undefined,
+  options: ChangeOptions,
+): Promise<Changes> {
+  if (seen === undefined || seen.has(undefined)) return changesOfStore(record, seen?.get(undefined)?.first, options);
+  const all: { readonly name: string | undefined; readonly changes: Changes }[] = [];
+  const tried = () => all.find(({ changes }) => changes.proposed.some(({ isTried }) => isTried));
+  const worstFirst = violatingParts({ result: { ...record.result, findings: byHarm(record.result.findings) } });
+  for (const name of new Set([...worstFirst, ...seen.keys()])) {
+    const own = { ...options, mayTry: options.mayTry && tried() === undefined, triedInstead: tried()?.name };
+    all.push({ name, changes: await changesOfStore(searchOfPart(record, name), seen.get(name)?.first, own) });
+  }
+  const remarks = all.flatMap(({ name, changes }) => changes.remarks.map((text) => ({ name, text })));
+  return {
+    ...tried()?.changes,
+    proposed: all.flatMap(({ name, changes }) =>
+      changes.proposed.map((each) => ({ ...each, what: titleInPart(name, each.what) })),
+    ),
+    remarks: [...grouped(remarks, ({ text }) => text)].map(([text, same]) =>
+      titleInPart(listed(same.flatMap(({ name }) => name ?? [])), text),
+    ),
+  };
 }

@@ -4,7 +4,7 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
-import { type Incident, rowId, staysAlive } from '../../../engine/search/index.ts';
+import { type Incident, rowId, staysAlive, staysAliveBeside } from '../../../engine/search/index.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
 import { type Both, opposite, type Side, sides } from '../../../model/util/sides.ts';
 import { costIn, incidentsIn, WRITES_LOST } from '../../../reports/cases/incidents.ts';
@@ -104,7 +104,7 @@ function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
     const other = records[opposite[brokenBy]];
     const broken = violationsOf(other).flatMap(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks]);
     // A selected scenario can break any promise. Only the repeats tell whether the other side makes that one.
-    const possible = [...other.properties, ...(other.notSelected ?? []), staysAlive];
+    const possible = [...other.properties, ...(other.notSelected ?? []), staysAlive, ...other.properties.map(({ id }) => staysAliveBeside(id))];
     const promised = possible.map(({ id }) => id).filter((id) => !broken.includes(id));
     return violationsOf(records[brokenBy]).flatMap(({ failure: { property }, scenario }) => {
       const stored = systemFixture.check(scenario.fixture);

@@ -1,6 +1,6 @@
 /** Finds in the result of a search what a change should end, and the scenario with which each harm can be repeated. */
 
-import type { CaseFinding, FaultBand, Incident } from '../../../engine/search/index.ts';
+import { type CaseFinding, type FaultBand, type Incident, idWithinPart } from '../../../engine/search/index.ts';
 import { distinctBy } from '../../../model/util/lists.ts';
 import { figure } from '../../../reports/cases/figures.ts';
 import { harmOf } from '../../../reports/cases/headline.ts';
@@ -75,7 +75,7 @@ export function adviceOfRows(record: Searched): readonly string[] {
 /** The other rows with such a loss, unless the store has kept its promise of durability. */
 export function lossRowsIn(record: Searched): readonly Incident[] {
   const isBroken = record.result.findings.some(
-    ({ status, failure }) => status === 'violation' && failure.property === 'DU-1',
+    ({ status, failure }) => status === 'violation' && idWithinPart(failure.property) === 'DU-1',
   );
   return isBroken ? incidentsIn(record).filter((row) => hasUnacceptedLoss(row) && !ownAdviceOf(row.fault)) : [];
 }

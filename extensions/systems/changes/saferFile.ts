@@ -140,7 +140,10 @@ export function overridesOf(site: Services, proposals: readonly Proposal[]): Ove
 /** @param comment the lines at its top. */
 export function saferFile(site: Services, proposals: readonly Proposal[], comment: readonly string[] = []): string {
   const overrides = overridesOf(site, proposals);
-  const parts = Object.entries(overrides).filter(([, keys]) => Object.keys(keys).length > 0);
+  const { store } = site.cluster.files;
+  const parts = Object.entries(overrides)
+    .filter(([, keys]) => Object.keys(keys).length > 0)
+    .map(([top, keys]) => [top, top === 'x-tabletproof' && store !== undefined ? { stores: { [store]: keys } } : keys]);
   const document = new Document(Object.fromEntries(parts), { aliasDuplicateObjects: false, compat: 'yaml-1.1' });
   for (const service of Object.keys(overrides.services)) {
     // Compose would otherwise add this list to the user's.

@@ -7,6 +7,7 @@ import {
   notJudged,
   type PromiseRecord,
   rowId,
+  titleInPart,
   violated,
   WHOLE_RUN,
 } from '../../../engine/search/index.ts';
@@ -39,7 +40,7 @@ function incidentRows(reports: Both<CaseReport>, { cells }: Differences, columns
     const once = (own('base').length > 0 ? own('base') : own('target')).map((each) => ({ ...each, times: 1 }));
     const [name = ''] = cellsOf(reports.base.record, once, []);
     const change = differing(same[0]).map(({ column, worse }) => `${changeOf(worse)}: ${column}`);
-    return [name, textOf('base'), textOf('target'), change.join('; ')];
+    return [titleInPart(once[0]?.part, name), textOf('base'), textOf('target'), change.join('; ')];
   });
   return rows.toSorted((one, other) => Number(other.at(-1) !== '') - Number(one.at(-1) !== ''));
 }

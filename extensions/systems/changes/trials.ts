@@ -7,11 +7,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TargetError } from '../../../adapters/adapter.ts';
+import { idWithinPart } from '../../../engine/search/index.ts';
 import { DataError, messageOf } from '../../../fixtures/errors.ts';
 import type { Migration } from '../../../reports/cases/changes.ts';
 import { ComposeFailure } from '../../host/containers/compose.ts';
 import { Guard } from '../../host/processes/guard.ts';
-import { type ComposeSystem, loadCompose } from '../compose/open.ts';
+import { type ComposeSystem, loadStore } from '../compose/open.ts';
 import { harmOf } from '../runner/harms.ts';
 import type { TargetOptions } from '../runner/plannedTarget.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
@@ -156,9 +157,11 @@ export class Trials {
     const missing = missingSetting(proposals, seen.first?.settings ?? new Map());
     if (missing !== undefined) return { is: 'not tried', text: missing };
     // Another quorum has other fixed scenarios.
-    const scenario =
-      bench.fixedScenario(harm.scenarioId) ?? harm.scenario ?? this.options.fixedScenario(harm.scenarioId);
-    if (scenario === undefined) return { is: 'not tried', text: 'its scenario cannot be repeated' };
+    const { scenarioId: id } = harm;
+    const found = bench.fixedScenario(id && idWithinPart(id)) ?? harm.scenario ?? this.options.fixedScenario(id);
+    if (found === undefined) return { is: 'not tried', text: 'its scenario cannot be repeated' };
+    // The bench has only the store that the scenario is for.
+    const { part: _, ...scenario } = found;
     for (let repeats = 0; repeats < REPEATS; repeats += 1) {
       const problem = problemOf(await bench.repeat(scenario), harm);
       if (problem !== undefined) return problem;
@@ -205,7 +208,7 @@ export class Trials {
       bench: await Bench.open(open, { nemesis, isOver }),
       seen: open.seen,
     });
-    this.#open = { file, opened: loadCompose(target).then(withBench) };
+    this.#open = { file, opened: loadStore(target, this.site.cluster.files.store).then(withBench) };
     return this.#open.opened;
   }
 

@@ -42,14 +42,22 @@ function obstaclesTo(site: TrialSite, proposal: Proposal): readonly string[] {
   return canTry(site, proposal) ? [] : [proposal.obstacle ?? [], BY_THE_USER].flat();
 }
 
-/** @param wasCutShort whether the run has left no room for trials. */
+/**
+ * @param wasCutShort whether the run has left no room for trials.
+ * @param triedInstead the other store that has had the trial of this run.
+ */
 export function remarksOnUntried(
   site: TrialSite,
   untried: readonly Proposal[],
   wasCutShort: boolean,
+  triedInstead?: string,
 ): readonly string[] {
   if (untried.length === 0) return [];
   const isWaiting = wasCutShort && untried.some((each) => canTry(site, each));
   const obstacles = untried.flatMap((each) => obstaclesTo(site, each));
-  return [isWaiting ? `${WARNING} ${BY_A_WHOLE_RUN}` : WARNING, ...new Set(obstacles)];
+  const how =
+    triedInstead === undefined
+      ? BY_A_WHOLE_RUN
+      : `A run rehearses the change of one store. To have this one tried, make that of ${triedInstead}, and run certify again.`;
+  return [isWaiting ? `${WARNING} ${how}` : WARNING, ...new Set(obstacles)];
 }

@@ -7,7 +7,7 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
 
 /**
- * The cluster of a compose file with a block `x-tabletproof`, for `conformance` and `checkSystem`.
+ * The stores of a compose file with a block `x-tabletproof`, for `conformance` and `checkSystem`.
  * @typeParam Driver `Store` for a sharded cluster, which has no quorum.
  * @param files merged in this order, as by `docker compose -f`.
  */
@@ -23,5 +23,6 @@ export function composeSystem(...files: readonly [string, ...string[]]): OpenSys
   }
   // A file that cannot be loaded fails when its first system is opened, and so gets the verdict unknown.
   const backups = async () => (await load().catch(() => undefined))?.backups?.();
-  return Object.assign(async () => (await load())(), { backups });
+  const stores = async () => (await (await load().catch(() => undefined))?.stores?.()) ?? [];
+  return Object.assign(async () => (await load())(), { backups, stores });
 }

@@ -25,12 +25,12 @@ import { notesOn } from './copy/notes.ts';
 import type { Rewritten } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { faultsOn } from './faults.ts';
-import { ANY_NODE, isSharded, locatorsIn } from './file/block.ts';
-import { clusterIn, type DeclaredCluster } from './file/cluster.ts';
+import { ANY_NODE, firstStoreName, isSharded, locatorsIn } from './file/block.ts';
+import { clusterIn, clustersIn, type DeclaredCluster } from './file/cluster.ts';
 import { readComposeFiles } from './file/read.ts';
 import { restartsOf } from './file/restartPolicy.ts';
 import { runbooksOf } from './file/runbooks.ts';
-import { systemNameOf, untestedPartsOf } from './file/scope.ts';
+import { leftOutOf, systemNameOf } from './file/scope.ts';
 import { FirstStart, type Started, startEmpty } from './firstStart.ts';
 import { imagesOf, toolImage } from './images.ts';
 import { firstStartFaultOn } from './interruptedStart.ts';
@@ -89,7 +89,7 @@ function declarationsOf(cluster: DeclaredCluster) {
   return {
     nodes,
     systemName: systemNameOf(cluster),
-    untestedParts: untestedPartsOf(cluster),
+    ...leftOutOf(cluster),
     isFromFile: true,
     notPromised: {
       ...(!isSharded(block) && !block.incremental && { 'CL-1': 'the block does not say incremental: true' }),
@@ -267,14 +267,7 @@ export function openBlueprint(blueprint: Blueprint, amend: (file: Rewritten) => 
   return openCopy(() => startEmpty(blueprint, amend), {}).catch(asTargetError);
 }
 
-/**
- * Reads compose files, and gets the engine and the images ready.
- *
- * @throws DataError if the files are wrong or unsafe.
- * @throws TargetError if Compose, the engine, an image or a library is missing.
- */
-export async function loadCompose(target: string): Promise<ComposeSystem> {
-  const cluster = clusterIn(await readComposeFiles(target));
+async function systemOf(cluster: DeclaredCluster): Promise<ComposeSystem> {
   const layout = layoutOf(cluster);
   if (layout !== undefined) expectOrdinaryMounts(layout.cluster);
   const blueprint = await blueprintOf(cluster);
@@ -285,5 +278,45 @@ export async function loadCompose(target: string): Promise<ComposeSystem> {
     seen,
     jobs: jobsOf(blueprint),
     backups: async () => backups,
+  });
+}
+
+/** A further store that lacks an image or a library fails when it is opened, so that the others are checked all the same. */
+function failingLater(error: unknown): ComposeSystem {
+  if (!(error instanceof TargetError)) throw error;
+  return Object.assign(() => Promise.reject(error), { seen: {}, jobs: Number.POSITIVE_INFINITY });
+}
+
+/**
+ * Loads one store of compose files: an entry under `stores`, or else the one at the top of the block.
+ * @throws as `loadCompose` does.
+ */
+export async function loadStore(target: string, store: string | undefined): Promise<ComposeSystem> {
+  return systemOf(clusterIn({ ...(await readComposeFiles(target)), store }));
+}
+
+/** The first store of a compose file, with all that the file has. */
+export type ComposeApplication = ComposeSystem & {
+  /** By the name of each store, which a file with only one does not have. */
+  readonly seenOfStores: ReadonlyMap<string | undefined, ComposeSystem['seen']>;
+};
+
+/**
+ * Reads compose files, and gets the engine and the images ready.
+ *
+ * @throws DataError if the files are wrong or unsafe.
+ * @throws TargetError if Compose, the engine, an image or a library is missing.
+ */
+export async function loadCompose(target: string): Promise<ComposeApplication> {
+  const [cluster, ...further] = clustersIn(await readComposeFiles(target));
+  const first = await systemOf(cluster);
+  if (further.length === 0) return Object.assign(first, { seenOfStores: new Map([[undefined, first.seen]]) });
+  const stores = [{ name: firstStoreName(cluster.block), system: first }];
+  for (const each of further)
+    stores.push({ name: each.files.store ?? '', system: await systemOf(each).catch(failingLater) });
+  return Object.assign(() => first(), first, {
+    jobs: Math.min(...stores.map(({ system }) => system.jobs)),
+    stores: async () => stores,
+    seenOfStores: new Map(stores.map(({ name, system }) => [name, system.seen])),
   });
 }

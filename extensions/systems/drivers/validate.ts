@@ -21,6 +21,7 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   givenUp: 'texts?',
   systemName: 'string?',
   untestedParts: 'texts?',
+  caches: 'texts?',
   serverVersion: 'string?',
   isFromFile: 'boolean?',
   isSimulated: 'boolean?',

@@ -5,6 +5,12 @@
 
 import type { Purpose } from '../../../engine/search/index.ts';
 
+/** What a history calls a store or its backup job, such as `store cache`. */
+export function partLabel(name: string | undefined, isBackup: boolean): string {
+  if (name === undefined) return isBackup ? 'backup' : 'store';
+  return isBackup ? `backup of ${name}` : `store ${name}`;
+}
+
 /** The first event. */
 export interface Opened {
   readonly type: 'opened';
@@ -32,7 +38,11 @@ export interface Opened {
   readonly planned?: readonly string[];
   /** Their ids, in the same order. Histories of the version 0.1.0 lack it. */
   readonly plannedIds?: readonly string[];
-  /** The run has checked both a store and its backup job, each in histories of its own. */
+  /** The name of its store, if the system has several. */
+  readonly part?: string;
+  /** All parts of the run, if it has several, as {@link partLabel} names them. Each has histories of its own. */
+  readonly parts?: readonly string[];
+  /** Release 1.0.0 says by this that the parts are a store and its backup job. */
   readonly isJoint?: boolean;
   /** The size of the cluster, if `open` was given one. */
   readonly nodes?: number;

@@ -11,7 +11,7 @@ import { readTextFile } from '../../../fixtures/fileForm.ts';
 import { loadModule } from '../../../fixtures/loadModule.ts';
 import { isStoreFile } from '../commands/names.ts';
 import { isComposeTarget, namedFiles } from '../compose/file/names.ts';
-import type { ComposeSystem } from '../compose/open.ts';
+import type { ComposeApplication } from '../compose/open.ts';
 import type { DriverFile } from '../drivers/channel.ts';
 import { stdioSystem } from '../drivers/stdio/open.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
@@ -19,14 +19,14 @@ import type { OpenSystem } from '../scenarios/driver.ts';
 /** The function that opens a system, and the file that has it. */
 export interface LoadedDriver {
   readonly open: (size?: number) => unknown;
-  /** Opens its backup job, if it is a compose file that has one. */
-  readonly backups?: OpenSystem | undefined;
+  /** Its backup job and its other stores, if it is a compose file. */
+  readonly further?: Pick<OpenSystem, 'backups' | 'stores'>;
   readonly source?: string;
   readonly functionName?: string;
   /** How many systems may be open at once, if that is known before one is open. */
   readonly jobs?: number;
-  /** What a compose file has shown of itself. */
-  readonly seen?: ComposeSystem['seen'];
+  /** What the stores of a compose file have shown of themselves. */
+  readonly seen?: ComposeApplication['seenOfStores'];
 }
 
 function loadProgram(command: string): LoadedDriver {
@@ -46,10 +46,10 @@ async function loadYaml(name: string, isForDoctor: boolean): Promise<LoadedDrive
   const open = await loadCompose(name);
   return {
     open,
-    backups: await open.backups?.(),
+    further: open,
     source: namedFiles(name)[0] ?? name,
     jobs: open.jobs,
-    seen: open.seen,
+    seen: open.seenOfStores,
   };
 }
 

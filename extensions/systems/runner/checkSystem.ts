@@ -73,7 +73,7 @@ async function opened(system: OpenSystem, options: SystemOptions): Promise<Searc
   const name = options.replayTarget?.replace(/^system:/, '');
   const file = name ? { target: name, functionName: system.name } : undefined;
   if (!options.simulate)
-    return openTarget(withNemesis(system, options.nemesis, file), await system.backups?.(), options);
+    return openTarget(withNemesis(system, options.nemesis, file), system, options);
   const { SimulatedTarget } = await import('./simulated/target.ts');
   return SimulatedTarget.open({ open: system, file }, { ...options, firstSystems: Number.POSITIVE_INFINITY });
 }

@@ -12,6 +12,7 @@ function members({ stepSchema }: AnyKind) {
   return {
     id,
     name,
+    part: optional('The store that it is for, if the compose file has several; the first when absent.', text(200)),
     only: optional('The properties that are checked; all when absent.', listOf(text(20), 100, 1)),
     nodes: optional('The size of the cluster, one of the `clusterSizes` of the driver.', between(1, 99)),
     seed: optional('Decides all timing and randomness under `--simulate`.', between(0, LARGEST_SEED)),

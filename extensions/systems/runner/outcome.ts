@@ -10,6 +10,7 @@ import type {
   FailureProof,
   Likeness,
   ListedFault,
+  OpenCaseTarget,
   ProgramLog,
   UncheckedProperty,
 } from '../../../reports/cases/kind.ts';
@@ -234,7 +235,14 @@ export function beyond(
 }
 
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
-export function scopeOf(kind: AnyKind, plan: Plan) {
+export interface Scope
+  extends Pick<Plan, 'notSelected' | 'notTried' | 'usualLimits' | 'pairs' | 'machineLimits'>,
+    Pick<OpenCaseTarget, 'systemName' | 'isLibrary' | 'notes' | 'parts' | 'untestedParts' | 'caches'> {
+  readonly notChecked: readonly UncheckedProperty[];
+  readonly faults: readonly ListedFault[];
+}
+
+export function scopeOf(kind: AnyKind, plan: Plan): Scope {
   const { offered, omitted, notSelected, notTried, usualLimits, pairs, machineLimits } = plan;
   return {
     notChecked: omitted.map(
@@ -251,6 +259,9 @@ export function scopeOf(kind: AnyKind, plan: Plan) {
     systemName: offered.systemName,
     isLibrary: isLibrary(offered),
     notes: offered.notes,
+    // A simulation lists the misspelt members of its driver there, which are no parts of the user's setup.
+    untestedParts: offered.isSimulated ? undefined : offered.untestedParts,
+    caches: offered.caches,
     faults: offeredBy(offered, kind.faults ?? []).map(
       (fault): ListedFault => ({
         name: fault.name,
@@ -261,18 +272,3 @@ export function scopeOf(kind: AnyKind, plan: Plan) {
   };
 }
 
-/** The same for the parts of one run, such as a store and its backup job. */
-export function joinedScope(parts: readonly ReturnType<typeof scopeOf>[]): ReturnType<typeof scopeOf> {
-  return {
-    notChecked: parts.flatMap(({ notChecked }) => notChecked),
-    notSelected: parts.flatMap(({ notSelected }) => notSelected),
-    notTried: parts.flatMap(({ notTried }) => notTried),
-    usualLimits: parts.flatMap(({ usualLimits }) => usualLimits),
-    pairs: parts.flatMap(({ pairs }) => pairs),
-    machineLimits: parts.flatMap(({ machineLimits }) => machineLimits),
-    systemName: parts.flatMap(({ systemName }) => systemName ?? []).join(' and ') || undefined,
-    isLibrary: false,
-    notes: [...new Set(parts.flatMap(({ notes = [] }) => notes))],
-    faults: parts.flatMap(({ faults }) => faults),
-  };
-}

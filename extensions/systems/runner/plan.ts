@@ -57,6 +57,8 @@ export interface Plan {
   readonly pairs: readonly string[];
   /** What only this machine prevents. */
   readonly machineLimits: readonly MachineLimit[];
+  /** The texts of `foundElsewhere` that name no scenario here. */
+  readonly strayTexts: readonly string[];
   /** What a stored scenario keeps of the selection. */
   readonly scope: Pick<SystemScenario, 'only'>;
   readonly goals: readonly Goal<SystemScenario>[];
@@ -69,6 +71,11 @@ export class SelectionError extends RangeError {}
 
 /** All selected scenarios belong to other parts of the target. */
 export class NothingSelected extends SelectionError {}
+
+/** The error for a text of `--scenario` that names nothing. */
+export function noSuchScenario(text: string): SelectionError {
+  return new SelectionError(`no fixed scenario has "${text}" as its id or in its title; --list shows them`);
+}
 
 function selectedProperties(kind: AnyKind, { suites = [], properties = [] }: Selection): readonly SystemProperty[] {
   const expectAmong = (names: readonly string[], known: readonly string[]): void => {
@@ -93,8 +100,7 @@ function selectedGoals(goals: readonly AnyGoal[], selection: Selection, isStored
   // A stored run may name a scenario that the kit no longer has.
   if (!isStored) {
     const stray = texts.find((text) => !foundElsewhere.includes(text) && namedBy(text, all).length === 0);
-    if (stray !== undefined)
-      throw new SelectionError(`no fixed scenario has "${stray}" as its id or in its title; --list shows them`);
+    if (stray !== undefined) throw noSuchScenario(stray);
     if (ids.size === 0) throw new NothingSelected();
   }
   // A scenario that was asked for is no extra.
@@ -252,6 +258,7 @@ export function planFor(
   const isLeftOut = ({ isExtra, scenarios }: AnyGoal): boolean =>
     isExtra === true && !selection.scenarios?.length && !scenarios.some((each) => wasPlanned?.(each));
   const allGoals = offeredGoals.filter((goal) => !isLeftOut(goal));
+  const allScenarios = allGoals.flatMap(({ scenarios }) => scenarios);
   const selected = selectedGoals(allGoals, selection, wasPlanned !== undefined);
   const [required, extra] = [selected.filter(({ isExtra }) => !isExtra), selected.filter(({ isExtra }) => isExtra)];
   const goals = [...breadthFirst(kind, required), ...breadthFirst(kind, extra)];
@@ -300,6 +307,7 @@ export function planFor(
     ],
     pairs: possiblePairs(kind.repertoires(offered)[0]),
     machineLimits,
+    strayTexts: (selection.foundElsewhere ?? []).filter((text) => namedBy(text, allScenarios).length === 0),
     scope,
     goals: [
       ...searchGoals(goals),

@@ -10,7 +10,7 @@ import type { SystemDriver } from '../scenarios/driver.ts';
 import { type AnyKind, plays, type SystemScenario } from '../scenarios/kind.ts';
 import { doctorChecks } from './doctor.ts';
 import { ScenariosWithEarlier, sizeOf } from './earlierScenarios.ts';
-import { beyond, checkedRun, cutAt, milderThan, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { beyond, checkedRun, cutAt, milderThan, type Scope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import type { Playing, Recording } from './recordedSystem.ts';
 import { withId } from './storedPlan.ts';
@@ -33,6 +33,10 @@ export interface TargetOptions extends Selection, HistoryPlace {
   readonly isOver?: () => boolean;
   /** The histories of the run, if another target shares them. */
   readonly files?: HistoryFiles;
+  /** The name of its store, if the system has several. */
+  readonly part?: string | undefined;
+  /** Gives all parts of the run, as its histories name them. */
+  readonly partsOfRun?: () => readonly string[];
 }
 
 /** @throws RangeError unless it can be a number of jobs. */
@@ -50,11 +54,15 @@ function prepared(kind: AnyKind, driver: SystemDriver, options: TargetOptions) {
   const recording: Recording<HistoryFiles> = {
     files: options.files ?? new HistoryFiles(options),
     checked: plan.watched,
-    origin: {
-      selection,
-      planned: [...titles.values()],
-      plannedIds: [...titles.keys()],
-      ...(options.files && { isJoint: true }),
+    get origin() {
+      const parts = options.partsOfRun?.() ?? [];
+      return {
+        selection,
+        planned: [...titles.values()],
+        plannedIds: [...titles.keys()],
+        ...(options.part !== undefined && { part: options.part }),
+        ...(parts.length > 1 && { parts }),
+      };
     },
     working: new Set(),
     onStep: options.onStep,
@@ -97,6 +105,10 @@ export abstract class PlannedTarget {
     return this.plan.omitted;
   }
 
+  get scope(): Scope {
+    return this.#prepared.scope;
+  }
+
   get notChecked() {
     return this.#prepared.scope.notChecked;
   }
@@ -137,8 +149,21 @@ export abstract class PlannedTarget {
     return this.#prepared.scope.faults;
   }
 
+  get untestedParts() {
+    return this.#prepared.scope.untestedParts;
+  }
+
+  get caches() {
+    return this.#prepared.scope.caches;
+  }
+
   get properties(): Plan['properties'] {
     return this.plan.properties;
+  }
+
+  /** The ids of all properties whose violations count. */
+  get watched(): Plan['watched'] {
+    return this.plan.watched;
   }
 
   get goals(): Plan['goals'] {
@@ -167,7 +192,8 @@ export abstract class PlannedTarget {
     return plays(this.kind, system);
   }
 
-  canRun({ system, steps, earlier = [] }: SystemScenario): boolean {
+  canRun({ system, part, steps, earlier = [] }: SystemScenario): boolean {
+    if (!this.isStore(part)) return false;
     const kind = this.kind;
     const all = [...steps, ...earlier.flatMap((each) => each.steps)];
     return plays(kind, system) && all.every((step) => !kind.lacking?.(step, this.plan.offered).length);
@@ -196,6 +222,13 @@ export abstract class PlannedTarget {
   without(scenario: SystemScenario, properties: readonly string[]): SystemScenario {
     const { only = this.plan.watched } = scenario;
     return { ...scenario, only: only.filter((id) => !properties.includes(id)) };
+  }
+
+  /** Whether a scenario for this store is one for the target. A store that is tested alone is known by its nodes. */
+  protected isStore(part: string | undefined): boolean {
+    const { driver, options } = this;
+    if (part === undefined || options.part !== undefined || !('nodes' in driver)) return true;
+    return [driver.nodes].flat().some((node) => node === part || node === `${part}-1`);
   }
 
   protected get driver(): SystemDriver {

@@ -14,6 +14,11 @@ const listIn = (driver: SystemDriver, member: string): readonly unknown[] => [Re
 const lack = (names: Iterable<string>) =>
   new TargetError('unable', `the scenario needs what the driver lacks: ${[...names].join(', ')}`);
 
+/** The error for a scenario of a store that the target does not have. */
+export function lacksStore(part: string | undefined): TargetError {
+  return new TargetError('unable', `the scenario is for the store ${part}, which this target lacks`);
+}
+
 /**
  * The argument of `open` for a scenario; undefined if the usual system has its size.
  * @throws TargetError if the driver does not offer that size.

@@ -9,11 +9,17 @@ import {
   type CaseFinding,
   type CaseResult,
   type Checked,
+  checkedInPart,
   emptyResult,
   type FixedCase,
   findingKey,
+  goalInPart,
   goalResult,
   type Incident,
+  idInPart,
+  failureWithinPart,
+  propertyInPart,
+  titleInPart,
   mergeResults,
   missedGoal,
   obstacles,
@@ -23,12 +29,13 @@ import {
 import { lineError } from '../../../fixtures/lines.ts';
 import type { HistoryPlaces } from '../../../reports/cases/histories.ts';
 import { costIn, WRITES_LOST } from '../../../reports/cases/incidents.ts';
-import type { Opened } from '../history/events.ts';
+import { type Opened, partLabel } from '../history/events.ts';
 import type { SystemScenario } from '../scenarios/kind.ts';
 import { MACHINE_LOSS } from '../stores/driver/budget.ts';
 import { sizeOf, withEarlier } from './earlierScenarios.ts';
 import { promisesIn } from './header.ts';
-import { ATTEMPTS, checkedRun, cutAt, joinedScope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import { joinedScope, joinedVersion } from './jointScope.ts';
+import { ATTEMPTS, checkedRun, cutAt, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
 import { planFor } from './plan.ts';
 import { type OnRun, readHistory } from './readHistory.ts';
 import { StoredPlan } from './storedPlan.ts';
@@ -57,6 +64,8 @@ class Recheck {
   readonly plan;
   readonly target;
   readonly #kind;
+  /** Those of the plan, as the whole run knows them. */
+  readonly #goals;
   /** Today's fixed scenarios, by their titles in the histories. */
   readonly #planned: ReadonlyMap<string | undefined, FixedCase<SystemScenario>>;
   readonly #result: CaseResult<SystemScenario, SystemFailure>;
@@ -80,7 +89,8 @@ class Recheck {
     this.#planned = new Map(goals.flatMap(({ cases }) => cases.map((each) => [stored.titleOf(each), each])));
     this.plan = { ...today, properties, goals };
     this.target = { properties, ...scopeOf(kind, this.plan), version: driver.serverVersion, sizeOf };
-    const pending = goals.map((goal) =>
+    this.#goals = goals.map((goal) => goalInPart(header.part, goal, (each) => each));
+    const pending = this.#goals.map((goal) =>
       pendingGoal(goal, { obstacle: 'these histories lack a fixed scenario that passes' }),
     );
     this.#result = { ...emptyResult(), goals: pending };
@@ -88,8 +98,9 @@ class Recheck {
 
   add(stored: SystemScenario, run: SystemRun): void {
     const today = stored.name && this.#planned.get(stored.name);
-    const scenario = { ...stored, ...(today && { id: today.id, name: today.name }) };
-    const checked = checkedRun(this.#kind, this.plan, scenario, run);
+    const { part } = this.header;
+    const scenario = { ...stored, ...(today && { id: today.id, name: today.name }), ...(part && { part }) };
+    const checked = checkedInPart(part, checkedRun(this.#kind, this.plan, scenario, run));
     const { id, purpose = 'search', run: number = 0 } = run.account?.scenario ?? {};
     addSummaries(this.#result, checked);
     for (const failure of checked.failures)
@@ -118,8 +129,9 @@ class Recheck {
     addChecked(this.#result, checked);
     this.#result.runs += Number(number > 0);
     const hasEnded = checked.summaries?.at(-1)?.outcome !== 'cut short';
-    for (const [nth, goal] of this.plan.goals.entries()) {
-      if (this.#result.goals[nth]?.obstacle === undefined || !goal.cases.some((each) => each.id === id)) continue;
+    for (const [nth, goal] of this.#goals.entries()) {
+      const isItsCase = goal.cases.some(({ scenario }) => scenario.id === id);
+      if (this.#result.goals[nth]?.obstacle === undefined || !isItsCase) continue;
       const isExplained = checked.isNotInjected || checked.isImpossible;
       const missed = isExplained ? missedGoal(goal, checked) : { ...goalResult(goal), ...obstacles.notBroughtAbout };
       const unreached = hasEnded ? missed : undefined;
@@ -129,11 +141,13 @@ class Recheck {
 
   /** @param sourceId the id of the scenario in the histories, by which the rows of the table know it too. */
   #addFailure(played: SystemScenario, failure: SystemFailure, run: number, sourceId: string | undefined): void {
-    const alone = cutAt(this.plan, played, failure);
+    const alone = cutAt(this.plan, played, failureWithinPart(failure));
     const scenario = withEarlier(alone, failure) ?? alone;
+    const { part, name } = played;
+    const source = name && { source: titleInPart(part, name), sourceId: sourceId && idInPart(part, sourceId) };
     const origin = {
       run,
-      ...(played.name && !failure.isBeforeCase && { source: played.name, sourceId }),
+      ...(!failure.isBeforeCase && source),
       foundSize: sizeOf(scenario),
     };
     this.#found.push([
@@ -156,7 +170,7 @@ class Recheck {
   }
 }
 
-/** The histories of one target. The run of a compose file may have two: the store, and its backup service. */
+/** The histories of one store or backup job. The run of a compose file may have several. */
 interface Part {
   readonly headers: [Opened, ...Opened[]];
   readonly runs: Parameters<OnRun>[];
@@ -170,43 +184,50 @@ function checkOf({ headers, runs }: Part): Recheck {
   return check;
 }
 
+/** The parts that the run of a history has set out to check, if there are several. */
+function plannedParts(header: Opened | undefined): readonly string[] {
+  return header?.parts ?? (header?.isJoint ? [partLabel(undefined, false), partLabel(undefined, true)] : []);
+}
+
 /**
  * @throws DataError if a history is damaged, too large or of another run.
  * @throws MissingInputError
  */
 export async function recheck(histories: HistoryPlaces) {
-  const parts = new Map<boolean, Part>();
+  const parts = new Map<string, Part>();
   let firstProblem: string | undefined;
   for (const [name, path] of histories) {
     const { problem, cutOff } = await readHistory(path, name, (header) => {
-      const isOfService = header.driver.service !== undefined;
-      const part = parts.get(isOfService) ?? { headers: [header], runs: [] };
+      const label = partLabel(header.part, header.driver.service !== undefined);
+      const part = parts.get(label) ?? { headers: [header], runs: [] };
       if (runOf(header) !== runOf(part.headers[0]))
         throw lineError(path, 1, 'its driver or options differ from those of the first', 'the histories of one run');
-      parts.set(isOfService, part);
+      parts.set(label, part);
       part.headers.push(header);
       return (...played) => part.runs.push(played);
     });
     firstProblem ??= cutOff?.message ?? problem;
   }
-  const checks = [false, true].flatMap((isOfService) => parts.get(isOfService) ?? []).map(checkOf);
+  const planned = plannedParts(parts.values().next().value?.headers[0]);
+  const checks = [...new Set([...planned, ...parts.keys()])].flatMap((label) => parts.get(label) ?? []).map(checkOf);
   const [first] = checks;
   if (first === undefined) throw new RangeError('there is no history to check');
-  if (first.header.isJoint && checks.length === 1)
-    firstProblem ??= `these histories lack those of the ${parts.has(true) ? 'store' : 'backup'}`;
+  const lacking = planned.find((label) => !parts.has(label));
+  if (lacking !== undefined) firstProblem ??= `these histories lack those of the ${lacking}`;
   const results = checks.map((check) => {
     check.interrupt(firstProblem);
     return check.result;
   });
-  const targets = checks.map(({ target }) => target);
+  const named = checks.map(({ header, target }) => ({ name: header.part, scope: target, version: target.version }));
+  const isJoint = checks.length > 1 || first.header.part !== undefined;
   return {
     target: {
       ...first.target,
-      ...(checks.length > 1 && joinedScope(targets)),
-      properties: targets.flatMap(({ properties }) => properties),
+      ...(isJoint && { ...joinedScope(named), version: joinedVersion(named) }),
+      properties: named.flatMap(({ name, scope }) => scope.properties.map((each) => propertyInPart(name, each))),
       histories: [...histories.keys()],
     },
-    omitted: checks.flatMap(({ plan }) => plan.omitted),
+    omitted: checks.flatMap(({ header, plan }) => plan.omitted.map((each) => propertyInPart(header.part, each))),
     result: { ...mergeResults(results), goals: results.flatMap(({ goals }) => goals) },
     kit: first.header.kit,
     seed: first.header.selection?.seed ?? 1,

@@ -23,7 +23,7 @@ export interface Recording<Files extends Histories = Histories> {
   readonly files: Files;
   readonly checked: readonly string[];
   /** What only the search knows of each header. */
-  readonly origin: Pick<Opened, 'selection' | 'planned' | 'plannedIds' | 'isJoint'> & { readonly date?: string };
+  readonly origin: Pick<Opened, 'selection' | 'planned' | 'plannedIds' | 'part' | 'parts'> & { readonly date?: string };
   /** Gets the methods that have answered on any system since its first scenario began. */
   readonly working: Set<string>;
   readonly onStep?: ((text: string) => void) | undefined;

@@ -3,6 +3,7 @@
  * servers' logs. It also names the fixture format in which such a scenario is stored for replay.
  */
 
+import { idInPart } from '../../../engine/search/index.ts';
 import type { CaseDescription, CaseKind } from '../../../reports/cases/kind.ts';
 import { kinds } from '../drivers/kinds.ts';
 import { harshnesses } from '../history/checker.ts';
@@ -29,7 +30,7 @@ function harmIn(failure: SystemFailure): string | undefined {
 }
 
 function describe(
-  { system, steps, earlier, nodes }: SystemScenario,
+  { system, part, steps, earlier, nodes }: SystemScenario,
   failure?: SystemFailure,
   played?: SystemRun,
 ): CaseDescription {
@@ -53,7 +54,7 @@ function describe(
     earlier: earlier?.map((each) => each.name ?? each.steps.map(inWords).join('; ')),
     harm: failure && harmIn(failure),
     isFaultless: failure && isFaultless(failure) ? true : undefined,
-    likeness: failure?.likeness,
+    likeness: failure?.likeness && { ...failure.likeness, key: idInPart(part, failure.likeness.key) },
     advice: failure?.advice,
     proofCommand: failure?.proofCommand,
     proof: failure?.proof,

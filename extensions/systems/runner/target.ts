@@ -18,7 +18,7 @@ import { Instance } from './instance.ts';
 import { type Lane as LaneOf, Lanes, type Need } from './lanes.ts';
 import { ATTEMPTS, type SystemFailure, type SystemRun } from './outcome.ts';
 import { checkedJobs, PlannedTarget, type TargetOptions } from './plannedTarget.ts';
-import { expectPlayable, sizeToOpen } from './playable.ts';
+import { expectPlayable, lacksStore, sizeToOpen } from './playable.ts';
 import { type Playing, RecordedSystem, recordProblem, unplayed } from './recordedSystem.ts';
 import { withId } from './storedPlan.ts';
 import { UncaughtErrors } from './uncaught.ts';
@@ -131,6 +131,7 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
   }
 
   async run(scenario: SystemScenario, options: Playing): Promise<SystemRun> {
+    if (!this.isStore(scenario.part)) throw lacksStore(scenario.part);
     const nodes = sizeToOpen(scenario, this.driver);
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';

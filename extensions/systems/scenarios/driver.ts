@@ -23,6 +23,8 @@ export interface SystemDriver {
   readonly systemName?: string;
   /** The parts of the user's setup that the run leaves out, such as a backup, each with its remedy in parentheses. */
   readonly untestedParts?: readonly string[];
+  /** The services that the run leaves out because the user has declared them caches. */
+  readonly caches?: readonly string[];
   /** The system's release, for the certificate. */
   readonly serverVersion?: string;
   /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */
@@ -35,8 +37,16 @@ export interface SystemDriver {
   close(): Promise<unknown>;
 }
 
+/** One of several stores of a system. */
+export interface NamedStore {
+  readonly name: string;
+  readonly system: OpenSystem;
+}
+
 /** The default export of a driver's file. Each call opens a new, empty system, which need not be ready yet. */
 export type OpenSystem<Driver extends SystemDriver = SystemDriver> = ((size?: number) => Driver | Promise<Driver>) & {
   /** Set where the kit has read a compose file. It gives the file's backup job, which is checked in the same run. */
   readonly backups?: () => Promise<OpenSystem | undefined>;
+  /** Gives all stores of such a file, if it has several. They are checked in the same run, and the first is this one. */
+  readonly stores?: () => Promise<readonly NamedStore[]>;
 };

@@ -145,6 +145,8 @@ export interface AnyCheck extends Omit<Check<SystemDriver, Step>, 'goals'> {
 export interface SystemScenario {
   /** The name of its kind. */
   readonly system: string;
+  /** The name of its store, if the system has several. */
+  readonly part?: string;
   /** Only a fixed scenario has an id and a title. Fixtures of release 1.0.0 and before have only the title. */
   readonly id?: string;
   readonly name?: string;

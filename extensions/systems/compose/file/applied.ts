@@ -11,7 +11,8 @@ import { distinctBy } from '../../../../model/util/lists.ts';
 import { type Block, checkBlockForm, containersOf } from './block.ts';
 import { clusterWith, type DeclaredCluster } from './cluster.ts';
 import { type Project, without } from './project.ts';
-import { errorOf, expectFewContainers, readMerged } from './read.ts';
+import { keysOfStore } from './parts.ts';
+import { type ComposeFiles, errorOf, expectFewContainers, readMerged } from './read.ts';
 import { imageName, viewOf } from './view.ts';
 
 /** The network of a node outlives its containers, so these cannot change. */
@@ -52,7 +53,8 @@ function blockAfter(before: DeclaredCluster, merged: Block, project: Project): B
 }
 
 /** Compose appends lists when it merges files, so that only the keys which name nodes are taken from the merged block. */
-function nodeKeysOf({ 'x-tabletproof': block }: Project, { client }: Block): object {
+function nodeKeysOf({ project, store }: ComposeFiles, { client }: Block): object {
+  const block = keysOfStore(project, store);
   const { nodes, sides, data, port } = isObject(block) ? block : {};
   return { client, nodes: Array.isArray(nodes) ? [...new Set(nodes)] : nodes, sides, data, port };
 }
@@ -72,11 +74,11 @@ function firstContainersOf(project: Project): Readonly<Record<string, string>> {
  * @throws DataError if the merged files are wrong or unsafe.
  */
 export async function applied(before: DeclaredCluster, file: string): Promise<DeclaredCluster> {
-  const { paths } = before.files;
+  const { paths, store } = before.files;
   const read = await readMerged([...paths, isAbsolute(file) ? file : join(dirname(paths[0] ?? ''), file)]);
-  const files = { ...read, project: { ...read.project, firstContainers: firstContainersOf(before.files.project) } };
+  const files = { ...read, store, project: { ...read.project, firstContainers: firstContainersOf(before.files.project) } };
   expectFewContainers(files);
-  const merged = checkBlockForm(JSON.parse(JSON.stringify(nodeKeysOf(files.project, before.block))));
+  const merged = checkBlockForm(JSON.parse(JSON.stringify(nodeKeysOf(files, before.block))));
   if ('flaws' in merged) throw errorOf(files, merged.flaws);
   return clusterWith(files, blockAfter(before, merged.value, files.project));
 }

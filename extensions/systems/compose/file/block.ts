@@ -35,6 +35,8 @@ import { type Project, replicasOf } from './project.ts';
 /** The value of `leader` for a cluster in which every node takes writes. */
 export const ANY_NODE = 'any';
 
+const MOST_STORES = 20;
+
 type OneOrMore = string | readonly string[];
 
 /** A command in the container of a service. */
@@ -77,7 +79,13 @@ export interface Block {
   readonly outageMs?: number;
   readonly diskGigabytes?: number;
   readonly jobs?: number;
+  /** Only the top of a block has this and `caches`. */
+  readonly stores?: Readonly<Record<string, Block>>;
+  readonly caches?: readonly string[];
 }
+
+/** The keys that describe one store. */
+type StoreKeys = Omit<Block, 'stores' | 'caches'>;
 
 const name = text(200, 1);
 const names = listOf(name, 100, 1);
@@ -92,7 +100,7 @@ const commands = listOf(
   }),
 );
 
-const commonKeys: Members<Block> = {
+const commonKeys: Members<StoreKeys> = {
   client: described('The protocol in which the kit writes and reads.', someOf(protocols.map(({ name }) => name))),
   nodes: described('The services that hold the data. Faults hit only these.', names),
   leader: optional('The node that takes the writes, if there is no failover; `any` if every node does.', name),
@@ -112,7 +120,7 @@ const commonKeys: Members<Block> = {
   password: optional('For S3, the secret key. Taken from the usual variables when absent.', text(500)),
   database: optional("The database in which the test's data is stored.", name),
   sides: optional('For other services: the node with which each is cut off in a partition.', mapOf(name)),
-  skip: optional('Services that are not started.', names),
+  skip: optional('Services that are not started.', listOf(name, 100)),
   setup: optional("Commands after the start, in order. A node's run again when it gets an empty disk.", commands),
   repair: optional("An operator's repair, which runs once faults are over.", commands),
   procedures: optional(
@@ -138,7 +146,15 @@ const commonKeys: Members<Block> = {
 
 const clientKeys: AnyMembers = Object.fromEntries(protocols.flatMap(({ keys = {} }) => Object.entries(keys)));
 
-export const blockSchema = closed<Block>({ ...commonKeys, ...clientKeys });
+const topKeys: Members<Pick<Block, 'stores' | 'caches'>> = {
+  stores: optional(
+    'The further stores of the file by their names, which are tested in the same run.',
+    mapOf(closed<StoreKeys>({ ...commonKeys, ...clientKeys }), MOST_STORES),
+  ),
+  caches: optional('Services whose data may be lost. They are not tested, and the report says so.', names),
+};
+
+export const blockSchema = closed<Block>({ ...commonKeys, ...topKeys, ...clientKeys });
 
 const checkForm = checkOfWritten<Block>(blockSchema.json);
 
@@ -231,7 +247,7 @@ function hasKey({ leadership, recognition, keys = {} }: Protocol, key: string): 
   if (key === 'leader') return leadership !== 'elected';
   if (key === 'failover') return leadership === 'primary';
   if (key === 'database') return recognition.databaseFrom !== undefined;
-  return key in commonKeys || key in keys;
+  return key in commonKeys || key in topKeys || key in keys;
 }
 
 function contradictions(block: Block, project: Project): readonly Flaw[] {
@@ -265,6 +281,35 @@ function contradictions(block: Block, project: Project): readonly Flaw[] {
   ].flatMap((each) => each || []);
 }
 
+/** What the run calls the store at the top of a block, beside the further ones. */
+export const firstStoreName = ({ nodes: [first = ''] }: Block): string => first;
+
+/** Ids and options begin with the name of a store, and the command line ignores its case. */
+function flawsOfStores(block: Block, project: Project): readonly Flaw[] {
+  const { stores = {}, caches = [] } = block;
+  const taken = new Set([firstStoreName(block).toLowerCase()]);
+  const ofStores = Object.entries(stores).flatMap(([name, store]): readonly Flaw[] => {
+    const isFree = !taken.has(name.toLowerCase());
+    taken.add(name.toLowerCase());
+    if (!/^\w[\w.-]{0,99}$/.test(name) || !isFree) {
+      const expected = 'a name of letters, digits, dots and dashes that no other store has, such as that of its service';
+      return [{ pointer: '/stores', key: name, found: JSON.stringify(name), expected }];
+    }
+    const own = [...nameFlaws(store, project), ...contradictions(store, project)];
+    return own.map((flaw) => ({ ...flaw, pointer: `/stores/${name}${flaw.pointer}` }));
+  });
+  const tested = caches.filter((service) => block.nodes.includes(service));
+  return [
+    ...ofStores,
+    ...unknownNames('/caches', caches, Object.keys(project.services), 'service'),
+    ...tested.map((service) => ({
+      pointer: '/caches',
+      found: `${service} is a node of the first store, which is always tested`,
+      expected: 'another store at the top of the block, or a budget for its loss',
+    })),
+  ];
+}
+
 const inBlock = (flaw: Flaw): Flaw => ({ ...flaw, pointer: `/x-tabletproof${flaw.pointer}` });
 
 /** Checks a block against its schema. Flaws point into the compose file. */
@@ -286,6 +331,6 @@ export function checkFurtherBlock(given: unknown): Checked<Partial<Block>> {
 
 /** Checks the block of a project against its schema and its services. */
 export function checkBlock(project: Project): Checked<Block> {
-  const flawsIn = (block: Block) => [...nameFlaws(block, project), ...contradictions(block, project)].map(inBlock);
+  const flawsIn = (block: Block) => [nameFlaws, contradictions, flawsOfStores].flatMap((flaws) => flaws(block, project)).map(inBlock);
   return refined(checkBlockForm(project['x-tabletproof']), flawsIn, (block) => block);
 }

@@ -12,6 +12,7 @@ import { applicationLogin } from './applicationLogin.ts';
 import { valuesAsWritten } from './asWritten.ts';
 import { type Block, type Command, checkBlock, containersOf, locatorsIn, passwordsOf, serviceIn } from './block.ts';
 import { type Login, loginFor } from './conventions.ts';
+import { backupServicesIn, furtherStoresIn, keysOfStore, usualSkipOf } from './parts.ts';
 import { mapValues, type Project, replicasOf, type Service, without } from './project.ts';
 import { proposalFor } from './proposal.ts';
 import { type ComposeFiles, errorOf, expectFewContainers } from './read.ts';
@@ -159,14 +160,35 @@ function findLogin(block: Block, project: Project, candidates: readonly string[]
   );
 }
 
-/** @throws DataError if the block is missing or wrong, or the file asks for something unsafe. */
-export function clusterIn(files: ComposeFiles): DeclaredCluster {
+/**
+ * The whole block of these files.
+ * @throws DataError if it is missing or wrong.
+ */
+export function blockIn(files: ComposeFiles): Block {
   expectFewContainers(files);
-  const given = files.project;
-  if (given['x-tabletproof'] === undefined) throw withoutBlock(files);
-  const checked = checkBlock(given);
-  if ('flaws' in checked) throw errorOf(files, checked.flaws);
-  return clusterWith(files, checked.value);
+  if (files.project['x-tabletproof'] === undefined) throw withoutBlock(files);
+  const checked = checkBlock(files.project);
+  if ('flaws' in checked) throw errorOf({ ...files, store: undefined }, checked.flaws);
+  return checked.value;
+}
+
+/**
+ * The store that the files are read for: that at the top of the block, unless they name another.
+ * @throws DataError if the block is missing or wrong, or the file asks for something unsafe.
+ */
+export function clusterIn(files: ComposeFiles): DeclaredCluster {
+  const { stores = {}, caches: _, ...first } = blockIn(files);
+  const further = files.store === undefined ? undefined : stores[files.store];
+  return clusterWith(files, further ? { skip: usualSkipOf(files.project, further), ...further } : first);
+}
+
+/**
+ * All stores of these files that are tested, with that at the top of the block first.
+ * @throws as `clusterIn` does.
+ */
+export function clustersIn(files: ComposeFiles): readonly [DeclaredCluster, ...DeclaredCluster[]] {
+  const further = [...furtherStoresIn(blockIn(files)).keys()];
+  return [clusterIn(files), ...further.map((store) => clusterIn({ ...files, store }))];
 }
 
 /**
@@ -176,9 +198,11 @@ export function clusterIn(files: ComposeFiles): DeclaredCluster {
 export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster {
   const given = files.project;
   const { leader, backup } = block;
+  const own: unknown = Object(Object(keysOfStore(given, files.store)).backup).service;
   // The schedule of a backup service would disturb the faults of the database, so it has a copy of its own.
   const isApart = backup !== undefined && !block.nodes.includes(backup.service);
-  const skip = [...new Set([...(block.skip ?? []), ...(isApart ? [backup.service] : [])])];
+  const ofOtherStores = backupServicesIn(given).filter((name) => name !== own && !block.nodes.includes(name));
+  const skip = [...new Set([...(block.skip ?? []), ...(isApart ? [backup.service] : []), ...ofOtherStores])];
   const protocol = protocolNamed(block.client);
   const started = Object.entries(given.services).filter(
     ([name, service]) => !skip.includes(name) && replicasOf(service) > 0,
@@ -202,6 +226,7 @@ export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster 
   noteBlockSecrets(block, login);
   const inEachContainer = (commands: readonly Command[] = []) =>
     commands.flatMap(({ service, run }) => containersOf(given, service).map((each) => ({ service: each, run })));
+  const hasOthers = Object(given['x-tabletproof']).stores !== undefined;
   return {
     files,
     project,
@@ -218,7 +243,7 @@ export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster 
       ...files.notes,
       ...(login.sources.length > 0 ? [`The client takes ${login.sources.join(', ')} from ${from}.`] : []),
       ...notes,
-      ...(block.skip?.length ? [`Not started: ${block.skip.join(', ')}.`] : []),
+      ...(block.skip?.length ? [`Not started${hasOthers ? ' beside it' : ''}: ${block.skip.join(', ')}.`] : []),
     ],
   };
 }

@@ -8,16 +8,17 @@ import { stringify } from 'yaml';
 import type { Protocol } from '../../clients/protocol.ts';
 import type { Guesses } from '../../clients/recognition.ts';
 import { type AsWritten, withVariables } from './asWritten.ts';
-import { backupProposalFor } from './backupProposal.ts';
+import { type BackupProposal, backupProposalFor } from './backupProposal.ts';
 import { containersOf } from './block.ts';
 import { loginFor } from './conventions.ts';
 import { namesHost } from './destinations.ts';
+import { withDependencies } from './parts.ts';
 import type { Project } from './project.ts';
 import { PROXY, proxyAmong } from './proxy.ts';
 import { mapTexts } from './references.ts';
 import { unsafeSettings } from './safety.ts';
 import { DASHBOARD, followsBySettings, isNamedAfter, primaryAmong, uses } from './servers.ts';
-import { isApplication, type SeenStore, storesIn } from './stores.ts';
+import { isApplication, mayBeCache, type SeenStore, storesIn } from './stores.ts';
 import { switchoverFor } from './switchovers.ts';
 import { type CachedServiceView, viewOf } from './view.ts';
 
@@ -27,6 +28,8 @@ export interface BlockProposal {
   readonly block: string;
   /** Absent if the file's store is none that the kit knows. `block` then has two commands to fill in. */
   readonly protocol?: Protocol;
+  /** Those that the clients of all its stores need. */
+  readonly packages: readonly string[];
   /** Why there is no `protocol`, as a sentence. */
   readonly doubt?: string;
   /** A further compose file with a planned switchover, if the system has a command for one. */
@@ -77,14 +80,6 @@ function sidesGuess(nodes: readonly string[], voters: readonly string[]): Guesse
   return { sides: [sides, 'a partition cuts each voter off with this node; say where yours run'] };
 }
 
-/** These services, and all that they wait for. */
-function withDependencies(project: Project, names: readonly string[]): ReadonlySet<string> {
-  const all = new Set(names);
-  // The loop also visits what it adds.
-  for (const name of all) for (const other of Object.keys(project.services[name]?.depends_on ?? {})) all.add(other);
-  return all;
-}
-
 /**
  * The kit's client takes the place of the application, which seldom starts without the rest of its world. A cluster may
  * be formed by any service that is not plainly something else, whereas one node needs at most a job in its own image.
@@ -130,22 +125,33 @@ function linesOf(guesses: Guesses, indent: string): readonly string[] {
 
 const hasGap = (guesses: Guesses): boolean => Object.values(guesses).some(([value]) => value === '');
 
-function render(guesses: Guesses, backup: Guesses | undefined, remarks: readonly string[]): string {
+/** The keys of one store, with a comment on each. */
+function linesOfStore({ guesses, backup, remarks }: StoreProposal): readonly string[] {
   const lines = backup === undefined ? [] : ['backup:', ...linesOf(backup, '  ')];
   // The database can be tested before the user has filled in what could not be guessed.
-  const asComment = ['To try the backup too, fill this in, and remove the comment signs:', ...lines].map(
-    (line) => `  # ${line}`,
-  );
-  const ofBackup = backup !== undefined && hasGap(backup) ? asComment : lines.map((line) => `  ${line}`);
-  const comments = remarks.map((remark) => `  # ${remark}`);
-  return ['x-tabletproof:', ...linesOf(guesses, '  '), ...ofBackup, ...comments, ''].join('\n');
+  const asComment = ['To try the backup too, fill this in, and remove the comment signs:', ...lines].map(commented);
+  const ofBackup = backup !== undefined && hasGap(backup) ? asComment : lines;
+  return [...linesOf(guesses, ''), ...ofBackup, ...remarks.map(commented)];
 }
 
+const commented = (line: string): string => `# ${line}`;
+const indented = (line: string): string => `  ${line}`;
+const namesOf = ({ nodes }: SeenStore): readonly string[] => nodes.map(({ name }) => name);
+
 /** Names a store that is not tested, with the keys that would test it. */
-function remarkOn({ protocol, nodes }: SeenStore): string {
-  const names = nodes.map(({ name }) => name).join(', ');
-  const how = protocol ? `client: ${protocol.name}` : 'client: commands (with service, write and read)';
-  return `Another store is ${names} (${nodes[0]?.image}). To test it, write a second block with ${how} and nodes: [${names}].`;
+function remarkOn(store: SeenStore): string {
+  const names = namesOf(store).join(', ');
+  return `The kit has no client for ${names} (${store.nodes[0]?.image}), so reports name it as not checked. To test it, add it under stores with client: commands, nodes: [${names}], service, write and read.`;
+}
+
+/** Only the user knows whether a store is a cache, since the same Redis may hold a queue of jobs. */
+function questionsOn(stores: readonly SeenStore[]): readonly string[] {
+  const names = stores.filter(mayBeCache).flatMap(namesOf);
+  if (names.length === 0) return [];
+  return [
+    `Is ${names.length === 1 ? names[0] : 'any of these'} only a cache, whose loss you accept? Sessions and queued jobs are data. If so, name it here, and it is not tested:`,
+    `caches: [${names.join(', ')}]`,
+  ];
 }
 
 const containersOfAll = (project: Project, services: readonly CachedServiceView[]): readonly string[] =>
@@ -237,34 +243,85 @@ function servicesIn(guesses: Guesses, all: readonly CachedServiceView[]): readon
     .filter((name) => words.some((word) => [word, word.replace(/-\d+$/, '')].includes(name)));
 }
 
+/** The compose files, as a proposal sees them. */
+interface Given {
+  readonly project: Project;
+  readonly allProfiles: Project;
+  readonly written: AsWritten | undefined;
+  readonly all: readonly CachedServiceView[];
+  readonly stores: readonly SeenStore[];
+}
+
+/** The guesses for one store. */
+interface StoreProposal {
+  readonly guesses: Guesses;
+  readonly backup: Guesses | undefined;
+  readonly remarks: readonly string[];
+}
+
+function proposalOf({ project, written, all, stores }: Given, store: SeenStore, backup: BackupProposal): StoreProposal {
+  const { protocol, nodes } = store;
+  const others = all.filter((view) => !nodes.includes(view));
+  const choice = { store, stores, others };
+  const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice, written) : withoutClient(nodes);
+  const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
+  const database: Guesses = backup.database ? { database: [backup.database, 'the backup saves this one'] } : {};
+  // Without a client, the user's own commands may need any service.
+  const skip = protocol ? skipGuess(project, choice, needed) : {};
+  return { guesses: { ...guesses, ...database, ...skip }, backup: backup.guesses, remarks };
+}
+
+/** A further store starts only what its keys name, so it needs `skip` only if it needs more. */
+function withoutUsualSkip({ project, all }: Given, store: SeenStore, proposal: StoreProposal): StoreProposal {
+  const { skip: [skipped, reason] = [[], 'the store may need all services'], ...guesses } = proposal.guesses;
+  const named = withDependencies(project, [...namesOf(store), ...servicesIn(guesses, all)]);
+  const isUsual = all.every(({ name }) => named.has(name) || [skipped].flat().includes(name));
+  return { ...proposal, guesses: isUsual ? guesses : { ...guesses, skip: [skipped, reason] } };
+}
+
+const NO_BACKUP: BackupProposal = { services: [], remarks: [] };
+
+/** The backup of each store. A service that saves several stores is tried with the first of them. */
+function backupsOf({ allProfiles, written }: Given, stores: readonly SeenStore[]): readonly BackupProposal[] {
+  const all = stores.map((store) => backupProposalFor(allProfiles, store, written));
+  const serviceOf = ({ guesses }: BackupProposal): unknown => guesses?.service?.[0];
+  return all.map((backup, nth) =>
+    nth === 0 || (backup.guesses && all.findIndex((each) => serviceOf(each) === serviceOf(backup)) === nth)
+      ? backup
+      : NO_BACKUP,
+  );
+}
+
 /**
- * Proposes the store on which the application depends most, and names the others.
+ * Proposes all stores of a file that the kit has a client for, and names the others. The one on which the application
+ * depends most is at the top of the block.
  * @param allProfiles the same project with the services of all profiles, among which the backup service may be.
  */
 export function proposalFor(project: Project, allProfiles = project, written?: AsWritten): BlockProposal {
   const all = Object.keys(project.services).map((name) => viewOf(project, name));
   const stores = storesIn(project, all);
-  const [store = { nodes: [] }, ...further] = stores;
+  const given = { project, allProfiles, written, all, stores };
+  const [store = { nodes: [] }, ...rest] = stores;
   const { protocol, nodes } = store;
-  const others = all.filter((view) => !nodes.includes(view));
-  const choice = { store, stores, others };
-  const { guesses, remarks } = protocol ? guessesFor(project, protocol, choice, written) : withoutClient(nodes);
-  const backup = backupProposalFor(allProfiles, store, written);
-  const needed = [...servicesIn(guesses, others), ...(backup.guesses && hasGap(backup.guesses) ? [] : backup.services)];
-  const voters = others.filter((each) => protocol?.recognition.isVoter?.(each));
-  const apart = further.filter((each) => !each.nodes.some((node) => voters.includes(node)));
-  const database: Guesses = backup.database ? { database: [backup.database, 'the backup saves this one'] } : {};
-  // Without a client, the user's own commands may need any service.
-  const skip = protocol ? skipGuess(project, choice, needed) : {};
-  const block = render({ ...guesses, ...database, ...skip }, backup.guesses, [
-    ...remarks,
-    ...backup.remarks,
-    ...apart.map(remarkOn),
-  ]);
-  if (protocol === undefined) return { block, doubt: doubtAbout(nodes) };
-  return {
-    protocol,
-    block,
-    switchover: switchoverFor(project, { protocol, nodes, voters, leader: primaryAmong(nodes) }, written),
-  };
+  const votersOf = (each: SeenStore) =>
+    all.filter((view) => !each.nodes.includes(view) && each.protocol?.recognition.isVoter?.(view));
+  const apart = rest.filter((each) => !each.nodes.some((node) => stores.flatMap(votersOf).includes(node)));
+  const further = apart.filter((each) => each.protocol !== undefined);
+  const [backup = NO_BACKUP, ...furtherBackups] = backupsOf(given, [store, ...further]);
+  const first = proposalOf(given, store, backup);
+  const ofFurther = further.flatMap((each, nth) => {
+    const proposal = withoutUsualSkip(given, each, proposalOf(given, each, furtherBackups[nth] ?? NO_BACKUP));
+    return [`${stringify(namesOf(each)[0]).trim()}:`, ...linesOfStore(proposal).map(indented)];
+  });
+  const isSaved = (remark: string) => furtherBackups.some(({ services: [name] }) => remark.startsWith(`${name} `));
+  const lines = [
+    ...linesOfStore({ ...first, remarks: [...first.remarks, ...backup.remarks.filter((each) => !isSaved(each))] }),
+    ...(further.length > 0 ? ['stores: # these are tested in the same run', ...ofFurther.map(indented)] : []),
+    ...[...apart.filter((each) => !further.includes(each)).map(remarkOn), ...questionsOn(apart)].map(commented),
+  ];
+  const block = ['x-tabletproof:', ...lines.map(indented), ''].join('\n');
+  const packages = [...new Set([store, ...further].flatMap((each) => each.protocol?.library?.name ?? []))];
+  if (protocol === undefined) return { block, packages, doubt: doubtAbout(nodes) };
+  const recognised = { protocol, nodes, voters: votersOf(store), leader: primaryAmong(nodes) };
+  return { protocol, block, packages, switchover: switchoverFor(project, recognised, written) };
 }

@@ -16,6 +16,7 @@ import { namedFiles, overrideOf } from './names.ts';
 import { checkProject, type Project, without } from './project.ts';
 import { referenceFlaws, withReferencesFilled } from './references.ts';
 import { rewordingsIn } from './rewordings.ts';
+import { backupServicesIn } from './parts.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
 let guarding: Guarding | undefined;
@@ -31,6 +32,8 @@ export interface ComposeFiles {
   readonly project: Project;
   /** The same with the services of all profiles, if the files have any. */
   readonly allProfiles?: Project;
+  /** The entry under `stores` that the files are read for. Pointers into the block then mean the keys of that entry. */
+  readonly store?: string | undefined;
   /** What the user may not expect of how they were read. */
   readonly notes: readonly string[];
   /** The commands of the block in which Compose has emptied a variable. */
@@ -117,9 +120,9 @@ async function readWithProfiles(paths: readonly string[]): Promise<ComposeFiles>
   if (!paths.some((path) => /^\s+profiles:/m.test(readTextFile(path)))) return files;
   // A backup service is often under a profile, since only a scheduler starts it.
   const { project: all } = await readWith(paths, ['--profile', '*']).catch(() => files);
-  const named: unknown = Object(Object(files.project['x-tabletproof']).backup).service;
-  const others = Object.keys(all.services).filter((name) => name !== named && !(name in files.project.services));
-  const isUnderProfile = typeof named === 'string' && !(named in files.project.services);
+  const named = backupServicesIn(files.project);
+  const others = Object.keys(all.services).filter((name) => !named.includes(name) && !(name in files.project.services));
+  const isUnderProfile = named.some((name) => !(name in files.project.services));
   return {
     ...files,
     allProfiles: all,
@@ -159,9 +162,9 @@ async function readWith(paths: readonly string[], options: readonly string[]): P
   return { ...files, notes: [...files.notes, ...told], warnings: doubts };
 }
 
-/** Whether the text of a file has something at this pointer, or at least at its first two steps, or at its procedure. */
+/** Whether the text of a file has something at this pointer, or at least at its first two steps, or at its procedure or store. */
 function mentions(value: unknown, pointer: string): boolean {
-  const steps = pointer.split('/').slice(1, pointer.startsWith('/x-tabletproof/procedures/') ? 4 : 3);
+  const steps = pointer.split('/').slice(1, /^\/x-tabletproof\/(procedures|stores)\//.test(pointer) ? 4 : 3);
   const child = (parent: unknown, step: string) =>
     typeof parent === 'object' && parent !== null ? Reflect.get(parent, step) : undefined;
   return steps.reduce(child, value) !== undefined;
@@ -177,7 +180,9 @@ function parsedFile(path: string): ReturnType<typeof parseAnyYaml> {
   return parsed;
 }
 
-function errorAt(paths: readonly string[], flaw: Flaw): DataError {
+function errorAt({ paths, store }: ComposeFiles, given: Flaw): DataError {
+  const within = store === undefined ? '/x-tabletproof' : `/x-tabletproof/stores/${store}`;
+  const flaw = { ...given, pointer: given.pointer.replace(/^\/x-tabletproof/, within) };
   for (const path of paths.toReversed()) {
     const parsed = parsedFile(path);
     if ('value' in parsed && mentions(parsed.value, flaw.pointer))
@@ -188,19 +193,19 @@ function errorAt(paths: readonly string[], flaw: Flaw): DataError {
 }
 
 /** These flaws at their lines, as warnings. Those that no file has a line for are put at the top. */
-export function placed({ paths }: ComposeFiles, flaws: readonly Flaw[]): readonly PlacedFlaw[] {
-  return flaws.map((flaw) => ({ line: 1, column: 1, ...errorAt(paths, flaw).flaw }));
+export function placed(files: ComposeFiles, flaws: readonly Flaw[]): readonly PlacedFlaw[] {
+  return flaws.map((flaw) => ({ line: 1, column: 1, ...errorAt(files, flaw).flaw }));
 }
 
 /** Where the files have what a pointer means, as `FILE:LINE`. */
-export function placeOf({ paths }: ComposeFiles, pointer: string): string {
-  const { path, flaw } = errorAt(paths, { pointer, found: '', expected: '' });
+export function placeOf(files: ComposeFiles, pointer: string): string {
+  const { path, flaw } = errorAt(files, { pointer, found: '', expected: '' });
   return [path, ...('line' in flaw ? [flaw.line] : [])].join(':');
 }
 
 /** One error with all of these flaws, each at its line in the last file that has it. */
-export function errorOf({ paths }: ComposeFiles, flaws: readonly Flaw[]): Error {
-  const errors = flaws.map((flaw) => errorAt(paths, flaw));
+export function errorOf(files: ComposeFiles, flaws: readonly Flaw[]): Error {
+  const errors = flaws.map((flaw) => errorAt(files, flaw));
   const [error = new Error()] = errors;
   error.message = [...new Set(errors.map(({ message }) => message))].join('\n');
   return error;

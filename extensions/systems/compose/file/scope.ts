@@ -2,9 +2,14 @@
 
 import { redact } from '../../../../adapters/secrets/redact.ts';
 import { listed } from '../../../../reports/outline/sentences.ts';
+import { protocolNamed } from '../../clients/protocols.ts';
+import type { SystemDriver } from '../../scenarios/driver.ts';
 import { isBackupService } from './backupProposal.ts';
-import type { DeclaredCluster } from './cluster.ts';
-import { storesIn } from './stores.ts';
+import type { Block } from './block.ts';
+import { blockIn, type DeclaredCluster } from './cluster.ts';
+import { furtherStoresIn, servicesNamed, withDependencies } from './parts.ts';
+import type { Project } from './project.ts';
+import { type SeenStore, storesIn } from './stores.ts';
 import { viewOf } from './view.ts';
 
 /** A masked name would tell the reader that it is also the password. */
@@ -23,18 +28,35 @@ export function systemNameOf({ block: { nodes }, protocol: { usualLogin }, login
   return details.length === 0 ? services : `${services} (${details.join(', ')})`;
 }
 
-/** The backup services that the block does not name, and the stores that it does not even start. */
-export function untestedPartsOf({ files, block }: DeclaredCluster): readonly string[] {
+/** Whether a store of the file only serves one that is tested, as the etcd of Patroni does. */
+function serves(project: Project, { protocol, nodes }: SeenStore, block: Block): boolean {
+  const { isVoter } = protocolNamed(block.client).recognition;
+  const awaited = withDependencies(project, servicesNamed(project, block.nodes));
+  // The commands of a user may reach a store through any service that is started.
+  const mayUse = (name: string) => protocol === undefined && block.client === 'commands' && !block.skip?.includes(name);
+  return nodes.some((node) => isVoter?.(node) || awaited.has(node.name) || mayUse(node.name));
+}
+
+/** What the whole run leaves out: the backup services and the stores that the block does not name, and its caches. */
+export function leftOutOf({ files }: DeclaredCluster): Pick<SystemDriver, 'untestedParts' | 'caches'> {
   const { project, allProfiles = project } = files;
-  const viewsOf = (some: typeof project) => Object.keys(some.services).map((name) => viewOf(some, name));
-  const tested = [...block.nodes, block.backup?.service];
+  const top = blockIn(files);
+  const { caches = [] } = top;
+  const blocks = [top, ...furtherStoresIn(top).values()];
+  const viewsOf = (some: Project) => Object.keys(some.services).map((name) => viewOf(some, name));
+  const tested = blocks.flatMap(({ nodes, backup }) => [...nodes, backup?.service]);
   const backups = viewsOf(allProfiles).filter((view) => isBackupService(view) && !tested.includes(view.name));
-  const stores = storesIn(project, viewsOf(project))
-    .map(({ nodes }) => nodes.map(({ name }) => name))
-    .filter((names) => names.every((name) => block.skip?.includes(name)));
-  const forBackup = block.backup ? 'a run tests one backup' : 'describe it under backup in x-tabletproof';
-  return [
-    ...backups.map(({ name }) => `the backup by ${name} (${forBackup})`),
-    ...stores.map((names) => `the store ${listed(names)} (each store needs a block and a run of its own)`),
-  ];
+  const stores = storesIn(project, viewsOf(project)).filter(
+    (store) =>
+      !blocks.some((block) => serves(project, store, block)) && !store.nodes.every(({ name }) => caches.includes(name)),
+  );
+  const forBackup = top.backup ? 'a run tests one backup of a store' : 'describe it under backup in x-tabletproof';
+  const lineOf = ({ protocol, nodes }: SeenStore): string => {
+    const how = protocol ? 'describe it' : 'the kit has no client for it; give it commands';
+    return `the store ${listed(nodes.map(({ name }) => name))} (${how} under stores in x-tabletproof, or name it under caches)`;
+  };
+  return {
+    untestedParts: [...backups.map(({ name }) => `the backup by ${name} (${forBackup})`), ...stores.map(lineOf)],
+    ...(caches.length > 0 && { caches }),
+  };
 }

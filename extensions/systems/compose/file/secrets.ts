@@ -53,8 +53,9 @@ function namesIn(project: Project): readonly string[] {
     service.volumes?.flatMap(({ source, target }) => [source, target]),
     Object.keys(service.networks ?? {}),
   ]);
-  const procedures = Object.keys(Object(Object(project['x-tabletproof']).procedures));
-  return [project.name, ...ofServices.flat(), ...procedures].filter((name) => typeof name === 'string');
+  const { procedures, stores } = Object(project['x-tabletproof']);
+  const ofBlock = [procedures, stores].flatMap((byName) => Object.keys(Object(byName)));
+  return [project.name, ...ofServices.flat(), ...ofBlock].filter((name) => typeof name === 'string');
 }
 
 function noteSecretsOfService(project: Project, service: Service): void {

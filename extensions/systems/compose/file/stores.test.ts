@@ -97,10 +97,34 @@ test.each<[string, Services, object]>([
   expect(blockFor(services)).toMatchObject(expected);
 });
 
-test('each other store is named with the keys that test it', () => {
-  const text = textFor({ web, db, jobs: { image: 'redis:7' }, search: { image: 'elasticsearch:8' } });
-  expect(text).toMatch(/jobs \(redis:7\).*client: redis and nodes: \[jobs\]/);
-  expect(text).toMatch(/search \(elasticsearch:8\).*client: commands/);
+test('every store with a client is proposed, the others are named, and no cache is assumed', () => {
+  const services = {
+    ...{ web, db, jobs: { image: 'redis:7' }, search: { image: 'elasticsearch:8' } },
+    files: { image: 'minio/minio', command: ['server', '/data'], volumes: [volume('objects')] },
+  };
+  const { stores, caches } = blockFor(services);
+  expect(stores).toEqual({
+    jobs: { client: 'redis', nodes: ['jobs'], leader: 'jobs' },
+    files: { client: 's3', nodes: ['files'] },
+  });
+  expect(caches).toBeUndefined();
+  expect(textFor(services)).toMatch(/search \(elasticsearch:8\).*client: commands/);
+  expect(textFor(services)).toMatch(/^ {2}# caches: \[jobs, search\]$/m);
+  expect(proposalFor(projectOf(services)).packages).toEqual(['pg', 'ioredis']);
+});
+
+test('a further store that needs a service which its keys do not name says what to skip', () => {
+  const files = { image: 'minio/minio', command: ['server', '/data'] };
+  const buckets = { image: 'minio/minio', entrypoint: ['mc', 'mb', 'local/uploads'], ...using('files') };
+  expect(blockFor({ web, db, files, buckets }).stores.files.skip).toEqual(['web', 'db']);
+});
+
+test('a second database is proposed with its own backup', () => {
+  const nightly = { image: 'prodrigestivill/postgres-backup-local', environment: { POSTGRES_HOST: 'auth' } };
+  const auth = { image: 'postgres:18', volumes: [volume('auth', '/var/lib/postgresql')] };
+  const text = textFor({ web, db, auth, nightly: { ...nightly, volumes: [volume('dumps', '/backups')] } });
+  expect(parse(text)['x-tabletproof'].stores.auth.backup.service).toBe('nightly');
+  expect(text).not.toContain('looks like a backup service');
 });
 
 /** A backup service that mounts this script. */

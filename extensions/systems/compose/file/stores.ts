@@ -42,6 +42,11 @@ export function isApplication(view: CachedServiceView): boolean {
   );
 }
 
+/** Whether an application may be able to do without the data of a store, as it never is with a database or its files. */
+export function mayBeCache({ protocol, nodes }: SeenStore): boolean {
+  return protocol?.name.startsWith('redis') ?? nodes.some(({ image }) => OTHER_STORE.test(imageName(image)));
+}
+
 /** A name without its role and its number, such as `db` for `db-replica-2`. */
 const stemOf = ({ name }: CachedServiceView): string =>
   name
