@@ -125,7 +125,11 @@ export async function compareStores(command: Command, context: Context): Promise
     const reports = { base, target: await certified('target', options, session, context) };
     const isOver = (): boolean => session.signal.aborted || performance.now() > startMs + time;
     const open = (side: Side) =>
-      Bench.open(withNemesis(drivers[side].open, nemesis, { target: names[side] }), { nemesis, isOver }, drivers[side].further);
+      Bench.open(
+        withNemesis(drivers[side].open, nemesis, { target: names[side] }),
+        { nemesis, isOver },
+        drivers[side].further,
+      );
     const progress = new SearchProgress(context.stderr, { startMs });
     const records = { base: base.record, target: reports.target.record };
     const repeat = () => differencesOf(records, { open, isOver, onStep: (text) => progress.show(text) });

@@ -80,7 +80,13 @@ export async function openSystem(name: string, options: Partial<OpenOptions>): P
   };
   if (options.simulate ?? cases.some((each) => Object.hasOwn(Object(each), 'seed')))
     return openSimulated(name, options).catch(onError);
-  const { open: plain, further = {}, source, jobs, seen } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
+  const {
+    open: plain,
+    further = {},
+    source,
+    jobs,
+    seen,
+  } = await loadDriver(name, { isForDoctor: purpose === 'doctor' });
   const nemesis = options.nemesis ?? faultsOf(options.cases);
   const open = withNemesis(plain, nemesis, { target: name });
   const isOver = (): boolean => signal?.aborted === true || performance.now() > endMs;

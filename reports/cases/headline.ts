@@ -53,14 +53,17 @@ export function harmOf({ scenario, failure }: Pick<CaseFinding<DescribedCase>, '
   return scenario.harm ?? failure.kind;
 }
 
+const servicesText = (names: readonly string[]): string =>
+  `the ${names.length === 1 ? 'service' : 'services'} ${listed(names)}`;
+
 /** The harms of the worst store, and how the others have fared. */
 function harmsOfParts(record: CaseRecord): string {
   const [worst = '', ...others] = violatingParts(record);
   const rest = (record.parts ?? []).map(({ name }) => name).filter((name) => ![worst, ...others].includes(name));
   return [
     `in ${partNamed(record, worst).title}, ${harmsText(record, searchOfPart(record, worst))}.`,
-    ...(others.length > 0 ? [`There are violations in ${listed(others)} too.`] : []),
-    ...(rest.length > 0 ? [`None was found in ${listed(rest)}.`] : []),
+    ...(others.length > 0 ? [`There are violations in ${servicesText(others)} too.`] : []),
+    ...(rest.length > 0 ? [`None was found in ${servicesText(rest)}.`] : []),
   ].join(' ');
 }
 

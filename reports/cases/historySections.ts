@@ -113,6 +113,7 @@ function partHeading({ record, result }: CaseReport, part: string): Content {
     { isSo: violatingParts(record).includes(part), tone: 'bad', text: 'violation' },
     { isSo: own.some(isOpen), tone: 'warn', text: 'no verdict' },
     { isSo: own.some(({ verdict }) => verdict === 'fail'), tone: 'warn', text: 'known bugs' },
+    { isSo: record.notSelected?.some(({ id }) => partNamedBy(id) === part), tone: 'good', text: 'conforms in part' },
   ];
   const { tone, text } = verdicts.find(({ isSo }) => isSo) ?? { tone: 'good', text: 'conforms' };
   return html`<h3>${capitalized(partNamed(record, part).title)} <span class="tag ${tone}">${text}</span></h3>`;

@@ -154,7 +154,9 @@ export function foldedRows(record: CaseRecord): readonly FoldedRow[] {
   const columns = columnsOf(all);
   const keyOf = (incident: Incident): unknown =>
     isHarmless(incident)
-      ? [incident.part, isPowerLoss(incident), ...columns.map((column) => resultOf(costIn(incident, column)))].join('\n')
+      ? [incident.part, isPowerLoss(incident), ...columns.map((column) => resultOf(costIn(incident, column)))].join(
+          '\n',
+        )
       : incident;
   return [...grouped(all, keyOf).values()].map((incidents) => ({
     incidents,

@@ -29,6 +29,11 @@ export function violatingParts({ result }: Searched): readonly string[] {
   return [...new Set(violations.flatMap((each) => partOfFinding(each) ?? []))];
 }
 
+/** A piece of advice that says which store it is for, unless it does so already. */
+export function adviceForPart(part: string | undefined, advice: string): string {
+  return part === undefined || advice.endsWith(` on ${part}`) ? advice : `for ${part}, ${advice}`;
+}
+
 /** A store as its owner calls it. */
 export function partNamed({ parts = [] }: Pick<CaseRecord, 'parts'>, name: string): ListedPart {
   return parts.find((each) => each.name === name) ?? { name, title: name };

@@ -22,7 +22,6 @@ import {
   isAwaited,
   leavesDoubt,
   propertiesBrokenBy,
-  titleInPart,
   type Totals,
   unseenIn,
 } from '../../engine/search/index.ts';
@@ -41,7 +40,7 @@ import type { CaseKind, DescribedCase } from './kind.ts';
 import { merged } from './merging.ts';
 import { outOfTimeText } from './outOfTime.ts';
 import { inOwnWords } from './ownWords.ts';
-import { partOfFinding } from './parts.ts';
+import { adviceForPart, partOfFinding } from './parts.ts';
 import type { CaseRecord } from './record.ts';
 
 /** Where a report goes, and whether its search has ended. */
@@ -167,7 +166,7 @@ function changesIn({ changes, result }: CaseRecord): Changes | undefined {
   const repairs = result.findings.flatMap((finding) => {
     const { advice } = finding.scenario;
     if (finding.status !== 'violation' || advice === undefined) return [];
-    return { what: titleInPart(partOfFinding(finding), advice), isTried: false };
+    return { what: adviceForPart(partOfFinding(finding), advice), isTried: false };
   });
   const proposed = distinctBy([...(changes?.proposed ?? []), ...repairs], ({ what }) => what);
   const remarks = changes?.remarks ?? [];

@@ -47,7 +47,11 @@ export class Bench {
     // No scenario of a backup job is repeated, so the stores go without theirs.
     const stores = async () =>
       ((await further?.stores?.()) ?? []).map(({ name, system }) => ({ name, system: () => system() }));
-    return new Bench(await openTarget(noting, { stores }, { ...options, jobs: 1 }), latest, options.isOver ?? (() => false));
+    return new Bench(
+      await openTarget(noting, { stores }, { ...options, jobs: 1 }),
+      latest,
+      options.isOver ?? (() => false),
+    );
   }
 
   /** The fixed scenario with this id, if this system has one. */

@@ -8,7 +8,7 @@ import { titleInPart } from '../../../engine/search/index.ts';
 import { distinctBy, grouped } from '../../../model/util/lists.ts';
 import type { ChangeRequest, Changes } from '../../../reports/cases/changes.ts';
 import type { Searched } from '../../../reports/cases/kind.ts';
-import { searchOfPart, violatingParts } from '../../../reports/cases/parts.ts';
+import { adviceForPart, searchOfPart, violatingParts } from '../../../reports/cases/parts.ts';
 import { byHarm } from '../../../reports/cases/report.ts';
 import { listed } from '../../../reports/outline/sentences.ts';
 import type { ComposeApplication, FirstCopy } from '../compose/open.ts';
@@ -184,7 +184,9 @@ function remarksOnBlock(site: TrialSite, { proposals }: MigrationPlan): readonly
   const keys = Object.entries(overridesOf(site, proposals)['x-tabletproof']).map((pair) => pair.join(': '));
   const { store } = site.cluster.files;
   const place = store === undefined ? 'in' : `for the store ${store} in`;
-  return keys.length === 0 ? [] : [`To test the changed deployment, say \`${keys.join(', ')}\` ${place} x-tabletproof.`];
+  return keys.length === 0
+    ? []
+    : [`To test the changed deployment, say \`${keys.join(', ')}\` ${place} x-tabletproof.`];
 }
 
 async function changesAt(site: TrialSite, record: Searched, options: ChangeOptions): Promise<Changes> {
@@ -267,7 +269,7 @@ export async function changesAfter(
   return {
     ...tried()?.changes,
     proposed: all.flatMap(({ name, changes }) =>
-      changes.proposed.map((each) => ({ ...each, what: titleInPart(name, each.what) })),
+      changes.proposed.map((each) => ({ ...each, what: adviceForPart(name, each.what) })),
     ),
     remarks: [...grouped(remarks, ({ text }) => text)].map(([text, same]) =>
       titleInPart(listed(same.flatMap(({ name }) => name ?? [])), text),

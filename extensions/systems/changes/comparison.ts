@@ -104,7 +104,12 @@ function oneSidedIn(records: Both<CaseRecord>): readonly OneSided[] {
     const other = records[opposite[brokenBy]];
     const broken = violationsOf(other).flatMap(({ failure, alsoBreaks = [] }) => [failure.property, ...alsoBreaks]);
     // A selected scenario can break any promise. Only the repeats tell whether the other side makes that one.
-    const possible = [...other.properties, ...(other.notSelected ?? []), staysAlive, ...other.properties.map(({ id }) => staysAliveBeside(id))];
+    const possible = [
+      ...other.properties,
+      ...(other.notSelected ?? []),
+      staysAlive,
+      ...other.properties.map(({ id }) => staysAliveBeside(id)),
+    ];
     const promised = possible.map(({ id }) => id).filter((id) => !broken.includes(id));
     return violationsOf(records[brokenBy]).flatMap(({ failure: { property }, scenario }) => {
       const stored = systemFixture.check(scenario.fixture);

@@ -4,6 +4,7 @@
  */
 
 import type { Replicated } from '../stores/driver/store.ts';
+import type { Credentials } from './application.ts';
 import type { Settings } from './settings/tuning.ts';
 
 /** A port on 127.0.0.1, or `host:port`. MySQL and PostgreSQL also take the absolute path of a socket. */
@@ -30,6 +31,8 @@ export interface ClientOptions {
   readonly user?: string | undefined;
   /** For S3, the secret key. It is kept out of reports. */
   readonly password?: string | undefined;
+  /** The account that writes, if it is another than the one that reads and inspects the servers. etcd has none. */
+  readonly writer?: Credentials | undefined;
   /** The isolation level of the application's transactions, such as `repeatable read`. S3 has none. */
   readonly isolation?: string | undefined;
   /** How long a call may take before its outcome counts as unknown. */

@@ -4,13 +4,14 @@
  */
 
 import type { Collection, Db, Document, Filter, FindOptions, MongoClient, WriteConcernSettings } from 'mongodb';
-import { between, either, exactly, flag, type Members, oneOf, optional } from '../../../model/util/schema.ts';
+import { between, either, exactly, flag, type Members, oneOf, optional, text } from '../../../model/util/schema.ts';
 import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, Refusal, refusingIf } from './answers.ts';
+import type { ApplicationConnection, Credentials } from './application.ts';
 import {
   type Client,
   type ClientOptions,
@@ -55,6 +56,8 @@ interface Concerns {
   /** The `j` of the write concern. */
   readonly journal?: boolean | undefined;
   readonly readConcern?: (typeof readConcerns)[number] | undefined;
+  /** The database that has the account, if it is neither `admin` nor that of the test. */
+  readonly authSource?: string | undefined;
 }
 
 /** Where the members are, and how the application uses them. */
@@ -190,9 +193,10 @@ export async function mongodbClient(options: MongodbOptions): Promise<MongodbCli
     database = usualLogin.database,
     timeoutMs = durations.clients.callMs,
   } = options;
-  const connectAs = (authSource: string, server: string, maxPoolSize: number) =>
+  const own = password === undefined ? undefined : { user, password };
+  const connectAs = (account: Credentials | undefined, authSource: string, server: string, maxPoolSize: number) =>
     new mongo.MongoClient(`mongodb://${authorityOf(options, server)}`, {
-      ...(password !== undefined && { auth: { username: user, password }, authSource }),
+      ...(account && { auth: { username: account.user, password: account.password }, authSource }),
       directConnection: true,
       // A second attempt could be refused after the first has taken effect.
       retryWrites: false,
@@ -206,10 +210,10 @@ export async function mongodbClient(options: MongodbOptions): Promise<MongodbCli
       socketTimeoutMS: timeoutMs,
     }).connect();
   // The account of an application is mostly kept in its own database.
-  const connect = (server: string, maxPoolSize: number) =>
-    connectAs('admin', server, maxPoolSize).catch((error: unknown) =>
+  const connect = (account: Credentials | undefined, server: string, maxPoolSize: number) =>
+    connectAs(account, 'admin', server, maxPoolSize).catch((error: unknown) =>
       memberOf(error, 'codeName') === 'AuthenticationFailed'
-        ? connectAs(database, server, maxPoolSize)
+        ? connectAs(account, options.authSource ?? database, server, maxPoolSize)
         : Promise.reject(error),
     );
   const clients = new Map<string, Promise<MongoClient>>();
@@ -223,13 +227,16 @@ export async function mongodbClient(options: MongodbOptions): Promise<MongodbCli
       clients.delete(key);
       throw new Refusal(error);
     };
-    const client = clients.get(key) ?? connect(server, use === 'data' ? 100 : 4).catch(forget);
+    const connecting = () => (use === 'data' ? connect(options.writer ?? own, server, 100) : connect(own, server, 4));
+    const client = clients.get(key) ?? connecting().catch(forget);
     clients.set(key, client);
     return client;
   }
   const admin = async (server: string, command: Document) =>
     (await clientOf(server, 'role')).db('admin').command(command);
-  const on = async (server: string, name = database) => (await clientOf(server, 'data')).db(name);
+  // The account of an application may have no right beyond its own database.
+  const on = async (server: string, name = database) =>
+    (await clientOf(server, name === database || options.writer === undefined ? 'data' : 'role')).db(name);
   // Releases before 4.4 know only this older name of `hello`.
   const leads = primaryTest((node) => admin(node, { isMaster: 1 }));
   const failover = nodes.length > 0;
@@ -266,23 +273,33 @@ const isArbiter = (service: ServiceView): boolean =>
 const PORT_FROM = ['--port', 'MONGODB_PORT_NUMBER', /^[ \t]+port:[ \t]*(\d+)/m];
 const SET_FROM = ['--replSet', /^[ \t]+replSetName:[ \t]*["']?([\w-]+)/m];
 
-/** The concerns in the connection strings of the application. */
-function concernsOf(others: readonly ServiceView[]): Guesses {
-  const urls = others
-    .flatMap(({ variables }) => Object.values(variables))
-    .filter((value) => value?.startsWith('mongodb://'));
-  const option = (name: string, values: string) => new RegExp(`[?&]${name}=(${values})\\b`).exec(urls.join(' '))?.[1];
-  const [w, journal, level] = [
-    option('w', 'majority|[1-9]'),
-    option('journal', 'true|false'),
-    option('readConcernLevel', readConcerns.join('|')),
-  ];
-  const reason = "by the application's connection string";
+/** The concerns among the parameters of a connection string. */
+function concernsIn(parameter: ApplicationConnection['parameter']): Concerns {
+  const [w = '', journal] = [parameter('w'), parameter('journal')];
+  const readConcern = readConcerns.find((level) => level === parameter('readConcernLevel'));
   return {
-    ...(w !== undefined && { writeConcern: [Number(w) || w, reason] }),
-    ...(Number(w) > 0 && { quorum: [Number(w), 'nodes that hold an acknowledged write'] }),
-    ...(journal !== undefined && { journal: [journal === 'true', reason] }),
-    ...(level !== undefined && { readConcern: [level, reason] }),
+    ...(w === 'majority' && { writeConcern: w }),
+    ...(/^[1-9]$/.test(w) && { writeConcern: Number(w) }),
+    ...(journal !== undefined && { journal: journal === 'true' }),
+    ...(readConcern !== undefined && { readConcern }),
+  };
+}
+
+/** The block states the concerns of the application, since the quorum that it promises follows from them. */
+function concernsOf(others: readonly ServiceView[]): Guesses {
+  const queries = others
+    .flatMap(({ variables }) => Object.values(variables))
+    .flatMap((value) => /^mongodb:\/\/.*\?(.*)/.exec(value ?? '')?.[1] ?? []);
+  const parameters = new URLSearchParams(queries.join('&'));
+  const concerns = concernsIn((name) => parameters.get(name) ?? undefined);
+  const { writeConcern: w } = concerns;
+  const guesses = Object.entries(concerns).map(([key, value]) => [
+    key,
+    [value, "by the application's connection string"],
+  ]);
+  return {
+    ...Object.fromEntries(guesses),
+    ...(typeof w === 'number' && { quorum: [w, 'nodes that hold an acknowledged write'] }),
   };
 }
 
@@ -321,6 +338,7 @@ export const mongodb: Protocol<Concerns & Isolation> = {
     ),
     journal: optional("For mongodb: the `j` of the application's writes.", flag),
     readConcern: optional("For mongodb: the level of the application's reads.", oneOf(readConcerns)),
+    authSource: optional('For mongodb: the database that has the account.', text(200, 1)),
   } satisfies Members<Concerns & Isolation>,
   switchover: mongodbSwitchover,
   tuning: mongodbTuning,
@@ -337,6 +355,15 @@ export const mongodb: Protocol<Concerns & Isolation> = {
       { user: ['MONGODB_ROOT_USER'], password: ['MONGODB_ROOT_PASSWORD'] },
     ],
     databaseFrom: [],
+    application: {
+      schemes: /^mongodb/,
+      // MongoDB makes a database with its first write.
+      hasDatabase: (name) => /^[\w-]+$/.test(name) && !['admin', 'local', 'config'].includes(name),
+      keysOf: ({ parameter }) => ({
+        ...concernsIn(parameter),
+        ...(parameter('authSource') && { authSource: parameter('authSource') }),
+      }),
+    },
     isVoter: isArbiter,
     isAuxiliary: (service) => service.mentions(/^mongos$/),
     refusal: (node) =>

@@ -7,6 +7,7 @@ import type { Connection, ResultSetHeader, RowDataPacket } from 'mysql2/promise'
 import { durations } from '../../host/durations.ts';
 import { endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
+import type { Credentials } from './application.ts';
 import { Connections, type Connector } from './connections.ts';
 import { galeraCatchUp } from './galeraCatchUp.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
@@ -18,7 +19,6 @@ import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { MYSQL_SETTINGS, mysqlTuning } from './settings/mysql.ts';
 import { settingsIn } from './settings/tuning.ts';
 import {
-  type Credentials,
   type Dialect,
   prepareSql,
   type RunSql,
@@ -274,7 +274,7 @@ export const mysql: Protocol<Isolation> = {
     ],
     databaseFrom: ['MARIADB_DATABASE', 'MYSQL_DATABASE'],
     // Replication is filtered by database, and root ignores `read_only` and `init_connect`.
-    urlSchemes: /^(mysql|mariadb)/,
+    application: { schemes: /^(mysql|mariadb)/ },
     isVoter: (service) => service.isLabelled(/garbd|arbit/),
     waitsMs: retriesMs,
     guess,

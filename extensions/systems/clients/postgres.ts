@@ -4,10 +4,12 @@
  */
 
 import type { Client as Connection, QueryResult } from 'pg';
+import { type Members, optional, text } from '../../../model/util/schema.ts';
 import { durations } from '../../host/durations.ts';
 import { optionalLibrary } from '../../host/library.ts';
 import { type Endpoint, endpointOf } from './addresses.ts';
 import { memberOf, refusingIf } from './answers.ts';
+import type { Credentials } from './application.ts';
 import { Connections, type Connector } from './connections.ts';
 import { type Isolation, isolationFlaws, isolationKey } from './isolation.ts';
 import { adopted } from './lifetime.ts';
@@ -20,7 +22,6 @@ import { routesFor, selfDeclaredLeader } from './routing.ts';
 import { isPatroni, POSTGRES_SETTINGS, postgresTuning } from './settings/postgres.ts';
 import { settingsIn } from './settings/tuning.ts';
 import {
-  type Credentials,
   type Dialect,
   prepareSql,
   type Row,
@@ -87,21 +88,28 @@ function placeOf(options: SqlOptions, server: string): Endpoint {
   return folder === undefined ? endpointOf(options, server) : { host: folder, port: Number(port) };
 }
 
+/** What the application asks of its connections. */
+interface Session {
+  /** The `options` of the connections that write, such as `-c synchronous_commit=off`. */
+  readonly sessionOptions?: string | undefined;
+}
+
 const usualLogin = { database: 'postgres', user: 'postgres' };
 
 /** A client that logs in as `postgres` to the database `postgres`, unless the options name others. */
-export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
+export async function postgresClient(options: SqlOptions & Session): Promise<SqlClient> {
   expectLocalLogin(options);
   expectLocalLogin({ ...options, ...options.writer });
   const { default: pg } = await library.load();
   const { user = usualLogin.user, password = '', database = usualLogin.database, timeoutMs } = options;
-  const connectorFor = (account: Credentials): Connector<Connection> => ({
+  const connectorFor = (account: Credentials, session?: string): Connector<Connection> => ({
     async connect(server, onLost) {
       // As a function, so that pg never sends the PGPASSWORD or the ~/.pgpass of the kit's user instead.
       const login = { user: account.user, password: () => account.password, database, ssl: false };
       const connection = new pg.Client({
         ...placeOf(options, server),
         ...login,
+        ...(session !== undefined && { options: session }),
         connectionTimeoutMillis: durations.clients.connectMs,
       });
       await connection.on('error', onLost).on('end', onLost).connect();
@@ -109,7 +117,10 @@ export async function postgresClient(options: SqlOptions): Promise<SqlClient> {
     },
     drop: (connection) => void connection.end().catch(() => undefined),
   });
-  const forWrites = new Connections(connectorFor(options.writer ?? { user, password }), timeoutMs);
+  const forWrites = new Connections(
+    connectorFor(options.writer ?? { user, password }, options.sessionOptions),
+    timeoutMs,
+  );
   const forReads = new Connections(connectorFor({ user, password }), timeoutMs);
   const read = singly(sessionsOf(forReads));
   const query: SqlClient['query'] = async (server, statement, values) => (await read(server, statement, values)).rows;
@@ -147,13 +158,16 @@ function guess(nodes: readonly ServiceView[]): Guesses {
 }
 
 /** PostgreSQL in a compose file. */
-export const postgres: Protocol<Isolation> = {
+export const postgres: Protocol<Isolation & Session> = {
   name: 'postgres',
   port: 5432,
   library,
   leadership: 'primary',
   hasSlowFirstStart: true,
-  keys: isolationKey,
+  keys: {
+    ...isolationKey,
+    sessionOptions: optional("For postgres: the `options` of the application's connections.", text(500)),
+  } satisfies Members<Isolation & Session>,
   flaws: (settings) => isolationFlaws(settings, sqlLevels),
   switchover: postgresSwitchover,
   tuning: postgresTuning,
@@ -179,7 +193,14 @@ export const postgres: Protocol<Isolation> = {
       },
     ],
     databaseFrom: ['POSTGRES_DB', 'POSTGRESQL_DATABASE'],
-    urlSchemes: /^(postgres|pgsql|postgis)/,
+    application: {
+      schemes: /^(postgres|pgsql|postgis)/,
+      keysOf({ parameter, variable }) {
+        // Other options, such as a search path, may need what only the application's migrations create.
+        const [setting] = /\bsynchronous_commit=\w+/.exec(parameter('options') ?? variable('OPTIONS') ?? '') ?? [];
+        return setting === undefined ? {} : { sessionOptions: `-c ${setting}` };
+      },
+    },
     // A leader's key expires after `ttl`, and the others notice that in their next round, ten seconds later.
     waitsMs: (services) =>
       services

@@ -1,6 +1,7 @@
 /** Declares how a client recognises its servers among the services of a compose file, and finds their settings. */
 
 import type { Flaw } from '../../../model/util/flaw.ts';
+import type { ApplicationUse } from './application.ts';
 
 /**
  * Where a setting may stand; the first that a service has counts. A text names a variable, or an option if it begins
@@ -60,10 +61,10 @@ export interface Recognition {
   readonly dataFolders?: RegExp;
   /** Each is a way to log in. */
   readonly logins?: readonly Account[];
-  /** Only a client with this has the key `database`. */
+  /** Only the servers of a database have this. */
   readonly databaseFrom?: Sources;
-  /** Matches the schemes of the URLs by which applications log in. Only for servers with settings for each database or account. */
-  readonly urlSchemes?: RegExp;
+  /** How the settings of an application say where, as whom and how it writes. */
+  readonly application?: ApplicationUse;
   /** The user and the password that an image has without any variable. */
   presetLogin?(service: ServiceView): { readonly user: string; readonly password: string } | undefined;
   /** Where the server keeps its data if nothing in `dataFrom` is set. A relative path begins in its working folder. */

@@ -42,6 +42,8 @@ const REFUSAL = /^(READONLY|NOREPLICAS|MISCONF|LOADING|MASTERDOWN|OOM|BUSY|NOAUT
 
 /** Where the servers are, and what the application waits for. */
 export interface RedisOptions extends ClientOptions {
+  /** The number of the database; 0 when absent. */
+  readonly database?: string | undefined;
   /** For how many replicas each write waits by `WAIT`. When absent, no `WAIT` is sent. */
   readonly wait?: number | undefined;
   /** The Sentinels that the application asks for the primary, by their names in `addresses`. They imply `failover`. */
@@ -90,6 +92,14 @@ export async function connectorFor(options: RedisOptions): Promise<Connector<Red
         cause ??= error;
       });
       await connection.connect().catch((error: unknown) => Promise.reject(cause ?? error));
+      if (isSentinel || options.database === undefined) return connection;
+      // The option `db` of ioredis would go on in the first database if the server refuses this one.
+      await connection.select(options.database).catch((error: unknown) => {
+        connection.disconnect();
+        throw /DB index|not an integer/.test(messageOf(error))
+          ? new Misfit(`${server}: ${messageOf(error)} (see database)`)
+          : error;
+      });
       return connection;
     },
     drop: (connection) => connection.disconnect(),
@@ -216,9 +226,8 @@ function operationsOn(
 export async function redisClient(options: RedisOptions): Promise<RedisClient> {
   const { nodes, sentinels = [], sentinelPassword = '', timeoutMs } = options;
   secret(sentinelPassword);
-  const connector = await connectorFor(options);
-  const forWrites = new Connections(connector, timeoutMs);
-  const forReads = new Connections(connector, timeoutMs);
+  const forWrites = new Connections(await connectorFor({ ...options, ...options.writer }), timeoutMs);
+  const forReads = new Connections(await connectorFor(options), timeoutMs);
   const command: RedisClient['command'] = (server, name, ...args) =>
     forReads.use(server, (connection) => connection.call(name, ...args));
   const leads = async (node: string) => /^role:master/m.test(await infoOf(command, node, 'replication'));
@@ -258,6 +267,12 @@ function presetData(service: ServiceView): readonly string[] {
   const given = /--dir\s+(\S+)/.exec(flags)?.[1] ?? service.setting([directive('dir')])?.value;
   if (service.mentions(/^redis-stack/)) return [given ?? service.setting(['REDIS_DATA_DIR'])?.value ?? '/data'];
   return [given ?? '.'];
+}
+
+/** The words that follow an account in the access rules of a server. */
+function rulesOf(user: string, texts: readonly string[]): readonly string[] {
+  const definition = new RegExp(String.raw`\buser[ \t]+["']?${RegExp.escape(user)}[ \t](.*?)(?= --|$)`, 'm');
+  return texts.flatMap((text) => definition.exec(text)?.[1]?.split(/[\s"']+/) ?? []);
 }
 
 function isSentinel(service: ServiceView): boolean {
@@ -305,6 +320,16 @@ export const redis: Protocol<Settings> = {
     dataFrom: ['--dir'],
     dataFolders: /^\/var\/lib\/(redis|valkey)$/,
     logins: [{ user: [], password: ['--requirepass', 'REDIS_PASSWORD', 'VALKEY_PASSWORD', directive('requirepass')] }],
+    application: {
+      schemes: /^(redis|valkey)/,
+      hasDatabase: (name) => /^\d+$/.test(name),
+      hasNoAdministrator: (texts) => rulesOf('default', texts).includes('off'),
+      // An account that is limited to the application's own keys or commands could not write the test's data.
+      canWriteAs: (user, texts) =>
+        [/^(~\*|allkeys)$/, /^(\+@all|allcommands)$/].every((right) =>
+          rulesOf(user, texts).some((rule) => right.test(rule)),
+        ),
+    },
     presetData,
     isVoter: isSentinel,
     waitsMs: (services) => services.filter(isSentinel).map(downAfterMs),

@@ -12,6 +12,7 @@ import { retry } from '../../host/processes/attempts.ts';
 import type { Answer } from '../stores/driver/store.ts';
 import { authorityOf } from './addresses.ts';
 import { answerTo, memberOf, refusingIf } from './answers.ts';
+import type { Credentials } from './application.ts';
 import { type Client, type ClientOptions, LARGEST_VALUE_BYTES, type Operations } from './client.ts';
 import { adopted } from './lifetime.ts';
 import type { Protocol } from './protocol.ts';
@@ -22,6 +23,7 @@ import { s3Settings, s3Tuning } from './settings/s3.ts';
 
 const IDS = 'ids/';
 const KEYS = 'keys/';
+const PROBE = 'probe';
 
 /** Where the gateways are, and the keys for them. */
 export interface S3Options extends ClientOptions {
@@ -132,14 +134,15 @@ export async function s3Client(options: S3Options): Promise<Client> {
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= 'true';
   const sdk = await import('@aws-sdk/client-s3');
   const gateways = new Map<string, Gateway>();
-  function on(server: string): Gateway {
-    const gateway = gateways.get(server) ?? new Gateway(sdk, options, server);
-    gateways.set(server, gateway);
+  function on(server: string, account?: Credentials): Gateway {
+    const key = `${server} ${account?.user ?? ''}`;
+    const gateway = gateways.get(key) ?? new Gateway(sdk, { ...options, ...account }, server);
+    gateways.set(key, gateway);
     return gateway;
   }
   const routes = routesFor({ ...options, failover: false }, async () => undefined);
   async function send(server: string, request: (gateway: Gateway) => Promise<void>): Promise<Answer> {
-    await request(on(server)).catch(refusingIf(isS3Refusal));
+    await request(on(server, options.writer)).catch(refusingIf(isS3Refusal));
     return 'ok';
   }
   const change = (request: (gateway: Gateway) => Promise<void>) =>
@@ -165,6 +168,9 @@ export async function s3Client(options: S3Options): Promise<Client> {
   return adopted<Client>(options, {
     async prepare(waitMs) {
       await retry(() => routes.write((server) => on(server).createBucket()), waitMs);
+      // A job may still be making the application's account.
+      if (options.writer)
+        await retry(() => routes.write((server) => on(server, options.writer).put(PROBE, '')), waitMs);
       return operations;
     },
     leads: async () => true,
@@ -222,6 +228,18 @@ export const s3: Protocol<Settings> = {
       { user: ['MINIO_ROOT_USER', 'MINIO_ACCESS_KEY'], password: ['MINIO_ROOT_PASSWORD', 'MINIO_SECRET_KEY'] },
       { user: ['AWS_ACCESS_KEY_ID'], password: ['AWS_SECRET_ACCESS_KEY'] },
     ],
+    application: {
+      schemes: /^(https?|s3)$/,
+      hasDatabase: () => false,
+      isSetUpByJobs: true,
+      keysOf({ variable }) {
+        const [bucket = '', region = 'auto'] = [
+          variable('BUCKET', 'BUCKET_NAME'),
+          variable('REGION', 'DEFAULT_REGION'),
+        ];
+        return { ...(/^[a-z\d][a-z\d.-]{2,62}$/.test(bucket) && { bucket }), ...(region !== 'auto' && { region }) };
+      },
+    },
     presetLogin: ({ image }) => (/minio/.test(image) ? { user: 'minioadmin', password: 'minioadmin' } : undefined),
     // Of SeaweedFS, only the volume servers hold the objects.
     isAuxiliary: (service) => isSeaweed(service) && !service.words.some((word) => ['volume', 'server'].includes(word)),

@@ -17,18 +17,10 @@ export const sqlLevels = ['read committed', 'repeatable read', 'serializable'];
 /** A row of a result, by the names of its columns. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** An account of a server. */
-export interface Credentials {
-  readonly user: string;
-  readonly password: string;
-}
-
 /** Where a database is, and how to log in. */
 export interface SqlOptions extends ClientOptions {
   /** The database for the tables, whose names begin with `tabletproof_`. */
   readonly database?: string | undefined;
-  /** The account that creates the tables and writes, if it is another than the one that reads and inspects the servers. */
-  readonly writer?: Credentials | undefined;
 }
 
 /** A client of SQL servers. */

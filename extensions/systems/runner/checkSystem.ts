@@ -72,8 +72,7 @@ export interface SystemResult extends CaseVerdict, CaseResult<SystemScenario, Sy
 async function opened(system: OpenSystem, options: SystemOptions): Promise<SearchedSystem> {
   const name = options.replayTarget?.replace(/^system:/, '');
   const file = name ? { target: name, functionName: system.name } : undefined;
-  if (!options.simulate)
-    return openTarget(withNemesis(system, options.nemesis, file), system, options);
+  if (!options.simulate) return openTarget(withNemesis(system, options.nemesis, file), system, options);
   const { SimulatedTarget } = await import('./simulated/target.ts');
   return SimulatedTarget.open({ open: system, file }, { ...options, firstSystems: Number.POSITIVE_INFINITY });
 }

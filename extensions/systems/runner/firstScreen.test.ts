@@ -94,7 +94,7 @@ test('the first screen names the system, what was left out of it, and the promis
   expect(screen).toContain('Not checked: "reads are answered" (not promised: it is a cache).');
   expect(`${screen} ${reportOf(record).verdictLine}`).not.toContain('RD-9');
   expect(reportOf({ ...lossy, ...names }).headline).toBe(
-    'Violation: acknowledged writes are lost. Tested: the service db (database shop).',
+    'Violation: acknowledged writes are lost. Tested: the service db (database shop). Not checked: the backup by nightly.',
   );
 });
 

@@ -143,7 +143,7 @@ export class JointTarget implements SearchedSystem {
   readonly version;
   readonly arbitrary;
   readonly properties;
-  readonly goals;
+  readonly goals: readonly Goal<SystemScenario>[];
   readonly onRequest;
   readonly omitted;
   readonly scope;
@@ -151,10 +151,7 @@ export class JointTarget implements SearchedSystem {
   /** The runs that are under way in each part. */
   readonly #running = new Map<TargetPart, Set<Promise<unknown>>>();
 
-  constructor(
-    parts: readonly [TargetPart, ...TargetPart[]],
-    { absent, firstName, jobs }: JointOptions,
-  ) {
+  constructor(parts: readonly [TargetPart, ...TargetPart[]], { absent, firstName, jobs }: JointOptions) {
     this.members = parts;
     this.firstName = firstName;
     const [first = parts[0], ...others] = parts.filter(({ isBackup }) => !isBackup);

@@ -87,7 +87,11 @@ function expectWithinOneKind({ scenarios = [], ...promises }: Selection, parts: 
 }
 
 /** A text of `--scenario` that no open part has a scenario for. */
-function strayText({ scenarios = [] }: Selection, opened: readonly (SelectedPart & TargetPart)[], all: readonly Part[]) {
+function strayText(
+  { scenarios = [] }: Selection,
+  opened: readonly (SelectedPart & TargetPart)[],
+  all: readonly Part[],
+) {
   return scenarios.find((text) =>
     opened.every(({ name, selection, target }) => {
       const [own] = textsFor(name, [text], all) ?? [];

@@ -271,4 +271,3 @@ export function scopeOf(kind: AnyKind, plan: Plan): Scope {
     ),
   };
 }
-

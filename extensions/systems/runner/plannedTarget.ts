@@ -10,7 +10,16 @@ import type { SystemDriver } from '../scenarios/driver.ts';
 import { type AnyKind, plays, type SystemScenario } from '../scenarios/kind.ts';
 import { doctorChecks } from './doctor.ts';
 import { ScenariosWithEarlier, sizeOf } from './earlierScenarios.ts';
-import { beyond, checkedRun, cutAt, milderThan, type Scope, type SystemFailure, type SystemRun, scopeOf } from './outcome.ts';
+import {
+  beyond,
+  checkedRun,
+  cutAt,
+  milderThan,
+  type Scope,
+  type SystemFailure,
+  type SystemRun,
+  scopeOf,
+} from './outcome.ts';
 import { type Plan, planFor, type Selection, SelectionError } from './plan.ts';
 import type { Playing, Recording } from './recordedSystem.ts';
 import { withId } from './storedPlan.ts';

@@ -12,19 +12,19 @@ import {
   checkedInPart,
   emptyResult,
   type FixedCase,
+  failureWithinPart,
   findingKey,
   goalInPart,
   goalResult,
   type Incident,
   idInPart,
-  failureWithinPart,
-  propertyInPart,
-  titleInPart,
   mergeResults,
   missedGoal,
   obstacles,
   pendingGoal,
+  propertyInPart,
   reachedGoal,
+  titleInPart,
 } from '../../../engine/search/index.ts';
 import { lineError } from '../../../fixtures/lines.ts';
 import type { HistoryPlaces } from '../../../reports/cases/histories.ts';

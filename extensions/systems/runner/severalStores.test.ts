@@ -15,14 +15,21 @@ import { caseReport } from '../../../reports/cases/report.ts';
 import { casePage } from '../../../reports/testing/rendered.ts';
 import type { OpenSystem } from '../scenarios/driver.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
+import { pause } from '../testing/memoryCluster.ts';
 import { forgetting } from '../testing/singleNode.ts';
 import { checkHistory, type SystemOptions, searchSystem } from './checkSystem.ts';
 import { systemFixture } from './fixture.ts';
 import { openTarget } from './openTarget.ts';
 import { reporting } from './reporting.ts';
 
-const sound = () => forgetting(() => false);
-const lossy = () => forgetting(() => true);
+/** Writes take time, since the search for the worst loss would otherwise make millions of them. */
+function storeThat(loses: boolean) {
+  const store = forgetting(() => loses);
+  return { ...store, write: (id: string) => pause(50).then(() => store.write(id)) };
+}
+
+const sound = () => storeThat(false);
+const lossy = () => storeThat(true);
 
 function application(systems: Readonly<Record<string, OpenSystem>>, members: object = {}): OpenSystem {
   const stores = Object.entries(systems).map(([name, open]) => ({
@@ -48,12 +55,14 @@ const verdictsIn = ({ properties }: { properties: readonly { id: string; verdict
 test('the headline and the table begin with the store that loses data', { tags: 'long' }, async () => {
   const report = await reportOn(application({ db: sound, jobs: lossy, files: sound }));
   expect(report.headline).toBe(
-    'Violation: in the service jobs, acknowledged writes are lost. None was found in db and files.',
+    'Violation: in the service jobs, acknowledged writes are lost. None was found in the services db and files.',
   );
   expect(verdictsIn(report.result)).toMatchObject({ 'db:DU-1': 'pass', 'jobs:DU-1': 'fail', 'files:DU-1': 'pass' });
   const [[heads, rows] = [[], []]] = incidentTables(report.record, 'folded');
   expect([heads[0], ...rows.map(([name]) => name).filter(Boolean)]).toEqual(['service', 'jobs', 'db', 'files']);
-  expect(casePage(report)).toMatch(/The service jobs <span class="tag bad">violation.*The service db <span class="tag good">/s);
+  expect(casePage(report)).toMatch(
+    /The service jobs <span class="tag bad">violation.*The service db <span class="tag good">/s,
+  );
   expect(checkOf(caseRecordSchema.json)(JSON.parse(JSON.stringify(report.record)))).toHaveProperty('value.parts');
 
   expect(verdictsIn(await checkHistory(report.histories))).toEqual(verdictsIn(report.result));
@@ -109,7 +118,8 @@ test('the name of a store selects its scenarios, and the headline names the othe
 });
 
 test('a whole run conforms only in part if something was left out, but not for a cache', { tags: 'long' }, async () => {
-  const whole = (members: object) => reportOn(application({ db: sound, files: sound }, members), { runs: 0 });
+  const single = () => ({ ...sound(), notPromised: { 'WQ-3': 'it is alone', 'WQ-6': 'it is alone' } });
+  const whole = (members: object) => reportOn(application({ db: single, files: single }, members), { runs: 0 });
   const partial = await whole({ untestedParts: ['the backup by nightly (describe it)'] });
   expect(partial.headline).toMatch(/^Conforms in part: .* Not checked: the backup by nightly\.$/);
   expect(partial.verdictLine).toMatch(/^conforms in the part that was checked/);
@@ -132,7 +142,10 @@ test.each([1, 4])('with %i jobs, the tables of all stores come before their othe
 
 test('each store gets the random scenarios that it would get alone', async () => {
   const open = application({ db: sound, jobs: sound });
-  const [joint, alone] = await inFakeTime(async () => [await openTarget(open, open, {}), await openTarget(sound, {}, {})]);
+  const [joint, alone] = await inFakeTime(async () => [
+    await openTarget(open, open, {}),
+    await openTarget(sound, {}, {}),
+  ]);
   await inFakeTime(() => Promise.all([joint.close(), alone.close()]));
   const count = alone.defaults.runs + 2;
   const drawn = Array.from({ length: 2 * count }, (_, nth) => joint.generated(1, nth));

@@ -19,6 +19,8 @@ export interface NamedFault {
   readonly needs: readonly string[];
   /** Whether it means anything for this sort of system. Where it does not, no report misses it. */
   appliesTo?(driver: SystemDriver): boolean;
+  /** Whether it could be injected, but could not touch this system. No scenario has it then, and no report misses it. */
+  isIdleOn?(driver: SystemDriver): boolean;
   /** What a user is told who names it where it does not apply. */
   readonly misplaced?: string;
   /** Why this design cannot be given the fault, although its driver has the methods. */
@@ -57,7 +59,7 @@ export function lackingFor({ name, needs }: NamedFault, driver: SystemDriver): r
 export function offeredBy<Fault extends NamedFault>(driver: SystemDriver, faults: readonly Fault[]): readonly Fault[] {
   return faults
     .filter((fault) => fault.appliesTo?.(driver) !== false && lackingFor(fault, driver).length === 0)
-    .filter((fault) => fault.obstacle?.(driver) === undefined);
+    .filter((fault) => fault.obstacle?.(driver) === undefined && fault.isIdleOn?.(driver) !== true);
 }
 
 function reasonAgainst(fault: NamedFault, driver: SystemDriver, names: readonly string[]): string | undefined {

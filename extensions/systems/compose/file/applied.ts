@@ -10,8 +10,8 @@ import { isObject } from '../../../../model/util/json.ts';
 import { distinctBy } from '../../../../model/util/lists.ts';
 import { type Block, checkBlockForm, containersOf } from './block.ts';
 import { clusterWith, type DeclaredCluster } from './cluster.ts';
-import { type Project, without } from './project.ts';
 import { keysOfStore } from './parts.ts';
+import { type Project, without } from './project.ts';
 import { type ComposeFiles, errorOf, expectFewContainers, readMerged } from './read.ts';
 import { imageName, viewOf } from './view.ts';
 
@@ -76,7 +76,11 @@ function firstContainersOf(project: Project): Readonly<Record<string, string>> {
 export async function applied(before: DeclaredCluster, file: string): Promise<DeclaredCluster> {
   const { paths, store } = before.files;
   const read = await readMerged([...paths, isAbsolute(file) ? file : join(dirname(paths[0] ?? ''), file)]);
-  const files = { ...read, store, project: { ...read.project, firstContainers: firstContainersOf(before.files.project) } };
+  const files = {
+    ...read,
+    store,
+    project: { ...read.project, firstContainers: firstContainersOf(before.files.project) },
+  };
   expectFewContainers(files);
   const merged = checkBlockForm(JSON.parse(JSON.stringify(nodeKeysOf(files, before.block))));
   if ('flaws' in merged) throw errorOf(files, merged.flaws);

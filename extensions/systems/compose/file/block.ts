@@ -242,11 +242,11 @@ function nameFlaws(block: Block, project: Project): readonly Flaw[] {
   ];
 }
 
-function hasKey({ leadership, recognition, keys = {} }: Protocol, key: string): boolean {
+function hasKey({ name, leadership, recognition, keys = {} }: Protocol, key: string): boolean {
   if (key === 'outsideVoters') return leadership !== 'none';
   if (key === 'leader') return leadership !== 'elected';
   if (key === 'failover') return leadership === 'primary';
-  if (key === 'database') return recognition.databaseFrom !== undefined;
+  if (key === 'database') return recognition.databaseFrom !== undefined || name === 'redis';
   return key in commonKeys || key in topKeys || key in keys;
 }
 
@@ -292,7 +292,8 @@ function flawsOfStores(block: Block, project: Project): readonly Flaw[] {
     const isFree = !taken.has(name.toLowerCase());
     taken.add(name.toLowerCase());
     if (!/^\w[\w.-]{0,99}$/.test(name) || !isFree) {
-      const expected = 'a name of letters, digits, dots and dashes that no other store has, such as that of its service';
+      const expected =
+        'a name of letters, digits, dots and dashes that no other store has, such as that of its service';
       return [{ pointer: '/stores', key: name, found: JSON.stringify(name), expected }];
     }
     const own = [...nameFlaws(store, project), ...contradictions(store, project)];
@@ -331,6 +332,7 @@ export function checkFurtherBlock(given: unknown): Checked<Partial<Block>> {
 
 /** Checks the block of a project against its schema and its services. */
 export function checkBlock(project: Project): Checked<Block> {
-  const flawsIn = (block: Block) => [nameFlaws, contradictions, flawsOfStores].flatMap((flaws) => flaws(block, project)).map(inBlock);
+  const flawsIn = (block: Block) =>
+    [nameFlaws, contradictions, flawsOfStores].flatMap((flaws) => flaws(block, project)).map(inBlock);
   return refined(checkBlockForm(project['x-tabletproof']), flawsIn, (block) => block);
 }

@@ -138,16 +138,40 @@ function noteBlockSecrets(block: Block, { password = '', writer }: Login): void 
   for (const key of ['write', 'read']) notePasswordsIn(String(Reflect.get(block, key) ?? ''));
 }
 
-/** The login with the application's database and account, unless the block names others. */
-function withApplication(login: Login, block: Block, hosts: readonly CachedServiceView[]) {
-  const { urlSchemes } = protocolNamed(block.client).recognition;
-  const found = urlSchemes && block.user === undefined ? applicationLogin(hosts, urlSchemes) : undefined;
-  if (found === undefined || (block.database ?? found.database) !== found.database) return { login, notes: [] };
-  const { service, database, account } = found;
-  const writer = account?.user === login.user ? undefined : account;
+const NO_LOGIN = { database: undefined, account: undefined, lackedUser: undefined };
+
+/** The login and the block with the application's database, account and options, as far as the block names no others. */
+function withApplication(login: Login, block: Block, hosts: readonly CachedServiceView[], started: readonly string[]) {
+  const protocol = protocolNamed(block.client);
+  const { application } = protocol.recognition;
+  const found = application && applicationLogin(hosts, started, application);
+  if (found === undefined) return { login, block, notes: [] };
+  const isOwnLogin = block.user !== undefined || (block.database ?? found.database) !== found.database;
+  const { service, database, account, lackedUser } = isOwnLogin ? { ...found, ...NO_LOGIN } : found;
+  // The block's own account may have no right to the application's bucket.
+  const offered = Object.entries(found.keys).filter(([key]) => !(key in block) && !(isOwnLogin && key === 'bucket'));
+  const keys = Object.fromEntries(offered);
+  const isAdministrator = account?.user === (login.user ?? protocol.usualLogin?.user);
+  const writer = isAdministrator ? undefined : account;
+  const settings = offered.map(([key, value]) => `${key}: ${value}`);
+  const how = [database && `to the database ${database}`, account && `as ${account.user}`];
+  const likeness = [...how, settings.length > 0 && `with ${settings.join(', ')}`].filter(Boolean).join(' ');
   return {
-    login: { ...login, database, ...(writer && { writer }) },
-    notes: [`Like ${service}, the client writes to the database ${database}${account ? ` as ${account.user}` : ''}.`],
+    login: {
+      ...login,
+      ...(database && { database }),
+      ...(writer && { writer }),
+      ...(account && hosts.some(({ texts }) => application?.hasNoAdministrator?.(texts)) && account),
+    },
+    block: { ...keys, ...block },
+    notes: [
+      ...(likeness ? [`Like ${service}, the client writes ${likeness}.`] : []),
+      ...(lackedUser && lackedUser !== login.user
+        ? [
+            `The client does not write as ${lackedUser}, as ${service} does, since no service of the copy gives that account the right to.`,
+          ]
+        : []),
+    ],
   };
 }
 
@@ -222,7 +246,8 @@ export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster 
   const leaderFirst = [...nodes.filter((node) => node === leader), ...nodes, ...entry.map(({ service }) => service)];
   const { from, login: ofServer } = findLogin(block, project, leaderFirst);
   const hosts = [...block.nodes, ...entry.map(({ service }) => service)].map((name) => viewOf(given, name));
-  const { login, notes } = withApplication(ofServer, block, hosts);
+  const startedNames = started.map(([name]) => name);
+  const { login, notes, block: completed } = withApplication(ofServer, block, hosts, startedNames);
   noteBlockSecrets(block, login);
   const inEachContainer = (commands: readonly Command[] = []) =>
     commands.flatMap(({ service, run }) => containersOf(given, service).map((each) => ({ service: each, run })));
@@ -230,7 +255,7 @@ export function clusterWith(files: ComposeFiles, block: Block): DeclaredCluster 
   return {
     files,
     project,
-    block,
+    block: completed,
     protocol,
     nodes,
     nodeEndpoints: speakers.map((node) => ({ name: node, service: node, port: portOf(block, project, node) })),

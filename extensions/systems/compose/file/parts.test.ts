@@ -27,7 +27,7 @@ test('a declared cache is not tested', () => {
 });
 
 test.each([
-  [{ stores: { jobs: { ...jobs, nodes: ['job'] } } }, /stores.jobs.nodes.*job is no service/s],
+  [{ stores: { jobs: { ...jobs, nodes: ['job'] } } }, /job is no service that is started/],
   [{ stores: { jobs: { ...jobs, bucket: 'uploads' } } }, /the client redis has no bucket/],
   [{ stores: { jobs: { ...jobs, stores: {} } } }, /stores/],
   [{ stores: { A: jobs } }, /that no other store has/],

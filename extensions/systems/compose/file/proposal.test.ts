@@ -23,7 +23,14 @@ test.each<[string, Record<string, Service>, object]>([
       cache: { image: 'redis' },
       metrics: { image: 'prom/mysqld-exporter', privileged: true },
     },
-    { client: 'mysql', nodes: ['db', 'db-replica'], leader: 'db', quorum: 1, skip: ['cache', 'metrics'] },
+    {
+      client: 'mysql',
+      nodes: ['db', 'db-replica'],
+      leader: 'db',
+      quorum: 1,
+      skip: ['cache', 'metrics'],
+      stores: { cache: { client: 'redis', nodes: ['cache'], leader: 'cache' } },
+    },
   ],
   [
     'one image in three roles',

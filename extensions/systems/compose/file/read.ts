@@ -13,10 +13,10 @@ import { type Guarding, startGuard } from '../../../host/containers/guard.ts';
 import { durations } from '../../../host/durations.ts';
 import { aliasFlaws, replicaFlaws } from './limits.ts';
 import { namedFiles, overrideOf } from './names.ts';
+import { backupServicesIn } from './parts.ts';
 import { checkProject, type Project, without } from './project.ts';
 import { referenceFlaws, withReferencesFilled } from './references.ts';
 import { rewordingsIn } from './rewordings.ts';
-import { backupServicesIn } from './parts.ts';
 import { noteSecretsOf, noteSecretsOfVariables } from './secrets.ts';
 
 let guarding: Guarding | undefined;

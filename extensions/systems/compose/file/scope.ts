@@ -17,13 +17,17 @@ function named(noun: string, name: string | undefined): readonly string[] {
   return name === undefined || redact(name) !== name ? [] : [`${noun} ${name}`];
 }
 
-/** Such as `the service db (database shop, account web)`. */
-export function systemNameOf({ block: { nodes }, protocol: { usualLogin }, login }: DeclaredCluster): string {
+/** Such as `the service db (database shop, account web)`. The user of S3 is a key, which is not named. */
+export function systemNameOf({ block, protocol: { usualLogin, keys = {} }, login }: DeclaredCluster): string {
+  const { nodes } = block;
   const services = `the ${nodes.length === 1 ? 'service' : 'services'} ${listed(nodes)}`;
-  if (usualLogin === undefined) return services;
+  const textOf = (key: string) => (key in block ? String(Reflect.get(block, key)) || undefined : undefined);
   const details = [
-    ...named('database', login.database ?? usualLogin.database),
-    ...named('account', login.writer?.user ?? login.user ?? usualLogin.user),
+    ...named('database', login.database ?? usualLogin?.database),
+    ...named('bucket', textOf('bucket')),
+    ...named('account', 'bucket' in keys ? undefined : (login.writer?.user ?? login.user ?? usualLogin?.user)),
+    ...named('options', textOf('sessionOptions')),
+    ...named('write concern', textOf('writeConcern')),
   ];
   return details.length === 0 ? services : `${services} (${details.join(', ')})`;
 }

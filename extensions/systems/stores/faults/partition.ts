@@ -194,6 +194,9 @@ export const partition: Fault = {
   incident: 'got cut off',
   reach: 'minority',
   needs: ['cutLinks'],
+  // A node that stays alone has no link to cut.
+  isIdleOn: (driver: Store) =>
+    driver.nodes.length === 1 && !driver.addNode && !driver.procedures && !replicationOf(driver).clusterSizes,
   supply,
   actions: [cutLinks, reconnect],
   end,

@@ -114,3 +114,15 @@ test('the scenario at a place of a run is the same whichever others were drawn, 
   const all = Array.from({ length: 15 }, (_, nth) => whole.nthOfRun(7, nth));
   expect([scenarios().nthOfRun(7, 5), scenarios().nthOfRun(7, 14)]).toEqual([all[5], all[14]]);
 });
+
+test('a single node gets no partition, since it has no link to cut', () => {
+  function stepsOn(nodes: readonly string[]): readonly string[] {
+    const { kind, driver } = validated({ ...storeWith(() => false), nodes, cutLinks: async () => 'it took effect' });
+    const scenarios = new SystemScenarios(kind, driver);
+    return Array.from({ length: 12 }, (_, nth) => scenarios.nthOfRun(1, nth)).flatMap(({ steps }) =>
+      steps.map((step) => step.do),
+    );
+  }
+  expect(stepsOn(['a', 'b', 'c'])).toContain('partition');
+  expect(stepsOn(['a'])).not.toContain('partition');
+});
