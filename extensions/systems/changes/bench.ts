@@ -46,7 +46,7 @@ export class Bench {
     };
     // No scenario of a backup job is repeated, so the stores go without theirs.
     const stores = async () =>
-      ((await further?.stores?.()) ?? []).map(({ name, system }) => ({ name, system: () => system() }));
+      ((await further?.stores?.()) ?? []).map(({ system, ...store }) => ({ ...store, system: () => system() }));
     return new Bench(
       await openTarget(noting, { stores }, { ...options, jobs: 1 }),
       latest,

@@ -13,7 +13,7 @@ import { Scope } from '../../host/processes/scope.ts';
 import type { Client } from '../clients/client.ts';
 import type { OpenClient } from '../clients/protocol.ts';
 import type { Settings } from '../clients/settings/tuning.ts';
-import type { OpenSystem } from '../scenarios/driver.ts';
+import type { NamedStore, OpenSystem } from '../scenarios/driver.ts';
 import type { Replicated, Store } from '../stores/driver/store.ts';
 import { type Obstacles, obstaclesIn } from './abilities.ts';
 import { layoutOf } from './backup/layout.ts';
@@ -22,7 +22,7 @@ import { catchUpOf } from './catchUp.ts';
 import { openClient, type WriteRoles } from './clients.ts';
 import { jobsOf } from './copies.ts';
 import { notesOn } from './copy/notes.ts';
-import type { Rewritten } from './copy/rewrite.ts';
+import { fixedNetworks, type Rewritten } from './copy/rewrite.ts';
 import { expectOrdinaryMounts, storageFor } from './copy/storage.ts';
 import { faultsOn } from './faults.ts';
 import { ANY_NODE, firstStoreName, isSharded, locatorsIn } from './file/block.ts';
@@ -267,12 +267,11 @@ export function openBlueprint(blueprint: Blueprint, amend: (file: Rewritten) => 
   return openCopy(() => startEmpty(blueprint, amend), {}).catch(asTargetError);
 }
 
-async function systemOf(cluster: DeclaredCluster): Promise<ComposeSystem> {
+async function systemOf(cluster: DeclaredCluster, seen: ComposeSystem['seen'] = {}): Promise<ComposeSystem> {
   const layout = layoutOf(cluster);
   if (layout !== undefined) expectOrdinaryMounts(layout.cluster);
   const blueprint = await blueprintOf(cluster);
   const backups = layout && backupService(await blueprintOf(layout.cluster, blueprint), layout);
-  const seen = {};
   const starts = new FirstStart(blueprint);
   return Object.assign(() => openCopy(() => starts.startCopy(), seen).catch(asTargetError), {
     seen,
@@ -281,10 +280,22 @@ async function systemOf(cluster: DeclaredCluster): Promise<ComposeSystem> {
   });
 }
 
-/** A further store that lacks an image or a library fails when it is opened, so that the others are checked all the same. */
-function failingLater(error: unknown): ComposeSystem {
-  if (!(error instanceof TargetError)) throw error;
-  return Object.assign(() => Promise.reject(error), { seen: {}, jobs: Number.POSITIVE_INFINITY });
+/** A further store. Its images are pulled only if it is selected, and the others are checked also if that fails. */
+function furtherStore(cluster: DeclaredCluster): NamedStore & Pick<ComposeSystem, 'seen'> {
+  const seen = {};
+  let loading: Promise<ComposeSystem> | undefined;
+  function prepare(): Promise<ComposeSystem> {
+    loading ??= systemOf(cluster, seen);
+    return loading;
+  }
+  async function openBackups() {
+    const open = await (await prepare()).backups?.();
+    if (open === undefined) throw new RangeError('the store has no backup');
+    return open();
+  }
+  const backups = async () => cluster.block.backup && openBackups;
+  const system = Object.assign(async () => (await prepare())(), { backups });
+  return { name: cluster.files.store ?? '', system, prepare, seen };
 }
 
 /**
@@ -311,12 +322,14 @@ export async function loadCompose(target: string): Promise<ComposeApplication> {
   const [cluster, ...further] = clustersIn(await readComposeFiles(target));
   const first = await systemOf(cluster);
   if (further.length === 0) return Object.assign(first, { seenOfStores: new Map([[undefined, first.seen]]) });
-  const stores = [{ name: firstStoreName(cluster.block), system: first }];
-  for (const each of further)
-    stores.push({ name: each.files.store ?? '', system: await systemOf(each).catch(failingLater) });
+  const stores = [
+    { name: firstStoreName(cluster.block), system: first, seen: first.seen },
+    ...further.map(furtherStore),
+  ];
+  const needsAllRoom = further.some((each) => fixedNetworks(each).length > 0 || each.block.jobs === 1);
   return Object.assign(() => first(), first, {
-    jobs: Math.min(...stores.map(({ system }) => system.jobs)),
+    jobs: needsAllRoom ? 1 : first.jobs,
     stores: async () => stores,
-    seenOfStores: new Map(stores.map(({ name, system }) => [name, system.seen])),
+    seenOfStores: new Map(stores.map(({ name, seen }) => [name, seen])),
   });
 }

@@ -6,7 +6,7 @@ import { serviceBackups, serviceScenarios } from '../backups/service.ts';
 import { withNemesis } from '../drivers/withFaults.ts';
 import { partLabel } from '../history/events.ts';
 import { HistoryFiles } from '../history/files.ts';
-import type { OpenSystem } from '../scenarios/driver.ts';
+import type { NamedStore, OpenSystem } from '../scenarios/driver.ts';
 import { namedBy } from '../scenarios/fixedScenario.ts';
 import { propertiesOf } from '../scenarios/kind.ts';
 import { type AbsentPart, JointTarget, type TargetPart } from './jointTarget.ts';
@@ -15,7 +15,7 @@ import type { TargetOptions } from './plannedTarget.ts';
 import { SystemTarget } from './target.ts';
 
 /** A part that is not open yet. */
-interface Part extends Omit<TargetPart, 'target'> {
+interface Part extends Omit<TargetPart, 'target'>, Pick<NamedStore, 'prepare'> {
   readonly open: (nodes?: number) => unknown;
 }
 
@@ -30,13 +30,17 @@ export type FurtherParts = Pick<OpenSystem, 'backups' | 'stores'>;
 async function partsOf(open: Part['open'], further: FurtherParts, { nemesis }: Selection): Promise<readonly Part[]> {
   const [first, ...others] = (await further.stores?.()) ?? [];
   const stores = [
-    { name: first?.name, open, backups: further.backups },
-    ...others.map(({ name, system }) => ({ name, open: withNemesis(system, nemesis), backups: system.backups })),
+    { name: first?.name, open, backups: further.backups, prepare: first?.prepare },
+    ...others.map(({ system, ...store }) => ({
+      ...store,
+      open: withNemesis(system, nemesis),
+      backups: system.backups,
+    })),
   ];
   const parts: Part[] = [];
-  for (const { name, open, backups } of stores) {
+  for (const { backups, ...store } of stores) {
     const job = await backups?.();
-    parts.push({ name, isBackup: false, open }, ...(job ? [{ name, isBackup: true, open: job }] : []));
+    parts.push({ ...store, isBackup: false }, ...(job ? [{ ...store, isBackup: true, open: job }] : []));
   }
   return parts;
 }
@@ -125,6 +129,7 @@ async function openedAll(parts: readonly SelectedPart[], options: TargetOptions)
   async function opening(part: SelectedPart): Promise<Opening> {
     const own = { ...options, ...part.selection, part: part.name, firstSystems: part.isBackup ? 1 : forEachStore };
     try {
+      await part.prepare?.();
       return { ...part, target: await SystemTarget.open(part.open, own) };
     } catch (error) {
       return { ...part, error };

@@ -117,6 +117,18 @@ test('the name of a store selects its scenarios, and the headline names the othe
   await expect(reportOn(open, { scenarios: [CRASH, 'jobs:no such'] })).rejects.toThrow('"jobs:no such"');
 });
 
+test('only the stores that are selected are prepared, since that may pull their images', async () => {
+  const prepared: string[] = [];
+  const stores = ['db', 'jobs', 'files'].map((name) => ({
+    name,
+    system: sound,
+    prepare: async () => prepared.push(name),
+  }));
+  const target = await inFakeTime(() => openTarget(sound, { stores: async () => stores }, { scenarios: ['jobs:'] }));
+  await inFakeTime(() => target.close());
+  expect(prepared).toEqual(['jobs']);
+});
+
 test('a whole run conforms only in part if something was left out, but not for a cache', { tags: 'long' }, async () => {
   const single = () => ({ ...sound(), notPromised: { 'WQ-3': 'it is alone', 'WQ-6': 'it is alone' } });
   const whole = (members: object) => reportOn(application({ db: single, files: single }, members), { runs: 0 });

@@ -41,6 +41,8 @@ export interface SystemDriver {
 export interface NamedStore {
   readonly name: string;
   readonly system: OpenSystem;
+  /** Does what takes too long for the deadline of an opening, such as pulling images. */
+  readonly prepare?: (() => Promise<unknown>) | undefined;
 }
 
 /** The default export of a driver's file. Each call opens a new, empty system, which need not be ready yet. */
