@@ -13,6 +13,7 @@ export { type Explanation, explain } from './explanation.ts';
 export { differences, Folder } from './folder.ts';
 export { type Crash, DiskModel, type Loss, type Rules } from './model.ts';
 export { TooMuchData } from './pages.ts';
+export { formOfPath } from './patterns.ts';
 export {
   type CallPlace,
   continued,

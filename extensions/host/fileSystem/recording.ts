@@ -69,6 +69,8 @@ export type Operation = Change & {
   readonly endedMs: number;
   /** The file, relative to the folder. For a rename or link it is the new name. */
   readonly path: string;
+  /** For one of many files with random names, what those have in common, such as `tmp*`. */
+  readonly pattern?: string;
   /** Such as `rename(log.new, log)`. */
   readonly text: string;
   readonly place: CallPlace;

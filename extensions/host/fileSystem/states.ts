@@ -7,9 +7,10 @@
  * building any of them.
  */
 
-import { countBelow, formOfText } from '../../../model/util/sampling.ts';
+import { countBelow } from '../../../model/util/sampling.ts';
 import { isMetadata } from './journal.ts';
 import type { Crash, DiskModel, Loss, Zeros } from './model.ts';
+import { formOfPath } from './patterns.ts';
 import { type Operation, PAGE, pagesOf } from './recording.ts';
 
 /** A state, by the last crash that leaves it. By then the program has acknowledged the most. */
@@ -63,11 +64,11 @@ function tagsFrom(firstPage: number, index: number, write: Operation & { kind: '
   return pagesOf(write).reduce((tags, page) => (page < firstPage ? tags : tags ^ tagOf(index, page)), 0n);
 }
 
-/** A loss with the tags of what it takes, and the file to which it applies. */
+/** A loss with the tags of what it takes, and an operation on the file to which it applies. */
 interface Option {
   readonly loss: Loss;
   readonly tags: bigint;
-  readonly path?: string;
+  readonly on?: Operation;
 }
 
 /** Follows a recording, and knows at each moment what is not safe. */
@@ -111,7 +112,7 @@ class UnsafeChanges {
     const [from] = this.#metadata;
     if (from !== undefined) yield { loss: { rule: 'all names', from }, tags: this.#withJournal };
     for (const { inode, tags, latest } of this.#dirtyFiles(this.#latestFiles))
-      yield { loss: { rule: 'one file', inode }, tags, path: latest.path };
+      yield { loss: { rule: 'one file', inode }, tags, on: latest };
     yield* this.#zeros();
     yield* this.#tornWrites();
     yield* this.#lostPages();
@@ -122,17 +123,16 @@ class UnsafeChanges {
     const operation = this.#after - 1;
     const write = this.model.recording.operations[operation];
     if (write?.kind !== 'write') return;
-    const { path } = write;
     // The tears come from the last page to the first.
     let tornTags = 0n;
     for (const loss of this.model.tearsOf(operation)) {
       if (loss.rule === 'torn write') {
         tornTags ^= tagOf(operation, loss.page);
-        yield { loss, tags: tornTags, path };
+        yield { loss, tags: tornTags, on: write };
       } else if (loss.rule === 'old length') {
-        yield { loss, tags: tagOfLength(operation, loss.size), path };
+        yield { loss, tags: tagOfLength(operation, loss.size), on: write };
       } else if (loss.rule === 'zeros') {
-        yield { loss, tags: tagsFrom(loss.page, operation, write) ^ tagOfLength(operation, loss.size), path };
+        yield { loss, tags: tagsFrom(loss.page, operation, write) ^ tagOfLength(operation, loss.size), on: write };
       }
     }
   }
@@ -140,7 +140,7 @@ class UnsafeChanges {
   *#zeros(): Generator<Option> {
     for (const { inode, latest } of this.#dirtyFiles(this.#latestFiles)) {
       const { loss, tags = 0n } = this.#appends.get(inode) ?? {};
-      if (loss) yield { loss, tags: tags ^ tagOfLength(loss.from, loss.size), path: latest.path };
+      if (loss) yield { loss, tags: tags ^ tagOfLength(loss.from, loss.size), on: latest };
     }
   }
 
@@ -159,7 +159,7 @@ class UnsafeChanges {
       for (const page of isDue(inode) ? file.pages.keys() : overtaken) {
         const tags = file.pages.get(page);
         // To lose the end of the latest write is to tear it.
-        if (tags && page !== written.at(-1)) yield { loss: { rule: 'one page', inode, page }, tags, path: latest.path };
+        if (tags && page !== written.at(-1)) yield { loss: { rule: 'one page', inode, page }, tags, on: latest };
       }
     }
   }
@@ -168,7 +168,7 @@ class UnsafeChanges {
     for (const operation of this.#metadata.slice(-LATEST)) {
       const change = this.model.recording.operations[operation];
       if (change?.kind === 'names')
-        yield { loss: { rule: 'one name', operation }, tags: tagOf(operation, 0), path: change.path };
+        yield { loss: { rule: 'one name', operation }, tags: tagOf(operation, 0), on: change };
     }
   }
 
@@ -273,8 +273,8 @@ class UnsafeChanges {
 }
 
 /** A form is the id of a sort of state. Fixtures store it, so it must never be reworded. */
-function formOf(rule: Crash['loss']['rule'], path: string | undefined, moment: string): string {
-  return `${rule}${path ? ` of ${formOfText(path)}` : ''}${LOST_BETWEEN}${moment}`;
+function formOf(rule: Crash['loss']['rule'], on: Operation | undefined, moment: string): string {
+  return `${rule}${on?.path ? ` of ${formOfPath(on)}` : ''}${LOST_BETWEEN}${moment}`;
 }
 
 const LOST_BETWEEN = ' lost between ';
@@ -307,20 +307,20 @@ export function crashStates(model: DiskModel, isKillOnly = false): CrashStates {
     const next = operations[after];
     const untilMs = next?.endedMs ?? Number.POSITIVE_INFINITY;
     const moment = `${lastChange} and ${next?.place.call ?? 'the end'}`;
-    for (const { loss, tags, path } of unsafe.options()) {
+    for (const { loss, tags, on } of unsafe.options()) {
       const key = unsafe.done ^ tags;
       if (loss.rule === 'nothing' || loss.rule === 'everything') keys[loss.rule].push(key);
       if (isKillOnly && loss.rule !== 'nothing') break;
       const known = states.get(key);
       // A state keeps the mildest explanation of its last moment.
       if (known?.after === after || (known && loss.rule === 'one page' && known.loss.rule !== 'one page')) continue;
-      const form = known?.form ?? formOf(loss.rule, path, moment);
+      const form = known?.form ?? formOf(loss.rule, on, moment);
       const sinceMs = known?.sinceMs ?? operations[after - 1]?.endedMs ?? 0;
       states.set(key, { after, loss, sinceMs, untilMs, form, key });
     }
     if (next === undefined) break;
     unsafe.take(next);
-    if (next.kind !== 'sync') lastChange = `${next.place.call} ${formOfText(next.path)}`;
+    if (next.kind !== 'sync') lastChange = `${next.place.call} ${formOfPath(next)}`;
   }
   return {
     all: [...states.values()],

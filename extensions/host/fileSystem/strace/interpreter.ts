@@ -4,6 +4,7 @@
  */
 
 import { BOOT_ID } from '../bootId.ts';
+import { withPatterns } from '../patterns.ts';
 import type { Image, Recording } from '../recording.ts';
 import { type Call, cloneCalls, numberIn, numberingCalls, textOf, writeCalls } from './calls.ts';
 import { allocate, setAttributes, truncate, write } from './contents.ts';
@@ -137,5 +138,6 @@ class Interpreter {
 export function interpret(calls: readonly Call[], setting: Setting): Trace {
   const interpreter = new Interpreter(setting);
   for (const call of calls) interpreter.take(call);
-  return interpreter.finish(calls.findLast(({ name }) => !cloneCalls.has(name)));
+  const trace = interpreter.finish(calls.findLast(({ name }) => !cloneCalls.has(name)));
+  return { ...trace, operations: withPatterns(trace.operations) };
 }

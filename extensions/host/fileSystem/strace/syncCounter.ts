@@ -18,6 +18,11 @@ export class SyncCounter {
     this.file = file;
   }
 
+  /** The length of the file at the latest count. */
+  get bytes(): number {
+    return this.#position;
+  }
+
   /** The syncs so far. One whose name is split between two looks is missed. */
   count(): number {
     const handle = openSync(this.file, 'r');

@@ -1,12 +1,11 @@
 /** Tells the sorts of a store's file operations apart, and by them whether a recording shows a compaction. */
 
-import { formOfText } from '../../../../model/util/sampling.ts';
-import type { Operation, Recording } from '../../../host/fileSystem/index.ts';
+import { formOfPath, type Operation, type Recording } from '../../../host/fileSystem/index.ts';
 import type { CompactionMarks, Period } from '../driver/crashPoints.ts';
 
-/** The same for like calls on files that differ only in their numbers. */
-export function callOf({ place, path }: Operation): string {
-  return `${place.call} ${formOfText(path)}`;
+/** The same for like calls on files that differ only in their numbers or random names. */
+export function callOf(operation: Operation): string {
+  return `${operation.place.call} ${formOfPath(operation)}`;
 }
 
 /** Whether an operation began in a period. */

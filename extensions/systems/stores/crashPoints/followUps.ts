@@ -6,8 +6,8 @@
  */
 
 import { distinctBy, grouped } from '../../../../model/util/lists.ts';
-import { countBelow, formOfText, spread } from '../../../../model/util/sampling.ts';
-import type { Crash, DiskModel, Loss, Operation } from '../../../host/fileSystem/index.ts';
+import { countBelow, spread } from '../../../../model/util/sampling.ts';
+import { type Crash, type DiskModel, formOfPath, type Loss, type Operation } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
 import { callOf } from './calls.ts';
 import type { ClusterState, RecordedDisk } from './instant.ts';
@@ -87,7 +87,7 @@ export function powerLossesAmong(
     const { role, model } = disks[focus] ?? {};
     const crash = crashes[focus];
     const last = model?.recording.operations[(crash?.after ?? 0) - 1];
-    return `${role} ${crash?.loss.rule} ${formOfText(last?.path ?? '')}`;
+    return `${role} ${crash?.loss.rule} ${last && formOfPath(last)}`;
   };
   const losses = states.filter(
     ({ crashes, focus, withoutLeader }) => !withoutLeader && crashes[focus]?.loss.rule !== 'nothing',

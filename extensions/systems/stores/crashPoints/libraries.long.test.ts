@@ -38,6 +38,11 @@ async function search(store: StoreFile, parameters: SearchParameters = {}) {
     .finally(() => system.close());
 }
 
+/** The number before a noun in what a search says of itself. */
+function countIn(facts: ReadonlyMap<string, unknown>, noun: string): number {
+  return Number(new RegExp(`([\\d,]+) ${noun}`).exec([...facts.keys()].join())?.[1]?.replaceAll(',', ''));
+}
+
 const eachLine = (body: string): string => `while read -r id value; do ${body} && echo $id || exit; done`;
 const LIST = 'set -- [wk]*; [ ! -e "$1" ] || cat "$@"';
 const SAVE = 'echo "$id $value" >.new && sync .new && mv .new $id && sync .';
@@ -171,6 +176,18 @@ describe.skipIf(await straceObstacle())('a library', () => {
     const inPlace = { write: eachLine('all="$(cat log) $id"; printf "%s\\n" $all >log') };
     const { violations } = await search({ ...unsynced, ...inPlace }, { form: 'up to the first finding' });
     expect(violations).toMatchObject([{ property: 'DK-1', message: expect.stringMatching(/^killed after/) }]);
+  });
+
+  test('that gives its temporary files random names has a few forms, and not two for each write', async () => {
+    const write = eachLine('new=$(mktemp .new-XXXXXXXX) && echo "$id $value" >$new && mv $new $id');
+    const { facts } = await search({ ...unsynced, write, read: LIST }, { sample: 1 });
+    expect(countIn(facts, 'forms')).toBeLessThan(30);
+  });
+
+  test('that rewrites a large file at each write gets fewer writes', async () => {
+    const write = eachLine('head -c 1000000 /dev/zero >index && echo $id $value >>log');
+    const { facts } = await search({ ...unsynced, write }, { sample: 1 });
+    expect(countIn(facts, 'acknowledged writes')).toBeLessThan(150);
   });
 
   test('that loses writes at a kill is told of that at once, and not of what a power loss takes', async () => {

@@ -4,6 +4,7 @@
  */
 
 import { durations } from '../../../host/durations.ts';
+import type { RecordedWork } from '../driver/crashPoints.ts';
 import { longestGraceMs } from './design.ts';
 import type { Stage } from './stage.ts';
 
@@ -14,17 +15,30 @@ export interface LoadSize {
   readonly syncs: number;
 }
 
+/** A store that rewrites its whole file at each write would leave a trace of gigabytes, so it gets fewer writes. */
+const TRACE_BYTES_PER_WRITE = 200_000;
+/** However large its trace, a load has so many writes. */
+const LEAST_WRITES = 8;
+
 /** Lets clients write until the load is done, or until the store has stopped answering. */
 export async function load({ servers, writer }: Stage, { clients, writes, syncs }: LoadSize): Promise<void> {
   const { run } = servers;
   const { pollMs, stallMs, loadDeadlineMs } = durations.crashPoints;
-  const wanted = { writes: writer.acknowledged.length + writes, syncs: (await servers.ask('countSyncs')) + syncs };
+  const before = await servers.ask('measureWork');
+  const wanted = {
+    writes: writer.acknowledged.length + writes,
+    syncs: before.syncs + syncs,
+    bytes: before.bytes + writes * TRACE_BYTES_PER_WRITE,
+  };
+  const leastWrites = writer.acknowledged.length + LEAST_WRITES;
+  const isEnough = (work: RecordedWork): boolean =>
+    work.syncs >= wanted.syncs || (work.bytes >= wanted.bytes && writer.acknowledged.length >= leastWrites);
   const beganMs = Date.now();
   const isOver = async (): Promise<boolean> =>
     writer.acknowledged.length >= wanted.writes ||
     Date.now() > Math.max(beganMs, writer.acknowledged.at(-1)?.ms ?? 0) + stallMs(run.settleMs) ||
     Date.now() > beganMs + loadDeadlineMs(run.settleMs) ||
-    (await servers.ask('countSyncs')) >= wanted.syncs;
+    isEnough(await servers.ask('measureWork'));
   const watch = async (): Promise<void> => {
     while (!(await isOver())) await run.sleep(pollMs);
   };

@@ -29,6 +29,7 @@ import type {
   Ending,
   Obstacle,
   Period,
+  RecordedWork,
   RecordingOptions,
   StateChoice,
   Summary,
@@ -254,8 +255,8 @@ class CrashPointService implements CrashPointCalls {
     return this.#tracer.hasSeenFailure;
   }
 
-  countSyncs(): number {
-    return this.#tracer.countSyncs();
+  measureWork(): RecordedWork {
+    return this.#tracer.measureWork();
   }
 
   showsCompaction(marks: CompactionMarks): boolean {

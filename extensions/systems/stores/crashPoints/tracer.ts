@@ -23,6 +23,7 @@ import {
   Watcher,
 } from '../../../host/fileSystem/index.ts';
 import type { Machine } from '../../../host/machine.ts';
+import type { RecordedWork } from '../driver/crashPoints.ts';
 
 /** What is recorded of one folder. */
 interface Tape {
@@ -72,12 +73,11 @@ export class Tracer {
     return [...this.#tapes.values()].some(({ watchers }) => watchers.some(({ hasSeenFailure }) => hasSeenFailure));
   }
 
-  /** The most syncs that were recorded in any folder so far. */
-  countSyncs(): number {
-    const counts = [...this.#tapes.values()].map(({ counters }) =>
-      sumOf(counters.map((counter) => SYNCS_PER_START + counter.count())),
-    );
-    return Math.max(0, ...counts);
+  /** The most that was recorded of any folder so far. */
+  measureWork(): RecordedWork {
+    const most = (measure: (counter: SyncCounter) => number): number =>
+      Math.max(0, ...this.#tapes.values().map(({ counters }) => sumOf(counters.map(measure))));
+    return { syncs: most((counter) => SYNCS_PER_START + counter.count()), bytes: most(({ bytes }) => bytes) };
   }
 
   /** A driver that replaces a node removes its folder. */

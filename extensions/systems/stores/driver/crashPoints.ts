@@ -132,7 +132,15 @@ export interface Built {
   readonly absent?: string;
 }
 
-/** Each call but `hasFailed`, `countSyncs`, `terminate` and `exits` needs all servers stopped. */
+/** How much a recording holds. */
+export interface RecordedWork {
+  /** The start of a program counts as several. */
+  readonly syncs: number;
+  /** The size of the trace, in which each byte that was written takes four. */
+  readonly bytes: number;
+}
+
+/** Each call but `hasFailed`, `measureWork`, `terminate` and `exits` needs all servers stopped. */
 export interface CrashPointCalls {
   /** Remembers the folders. Gives the reason if crash points cannot be tried on them. */
   save(): string | undefined;
@@ -148,8 +156,8 @@ export interface CrashPointCalls {
   record(options: RecordingOptions): Built | undefined;
   /** Whether the call that is to fail in this recording has done so. */
   hasFailed(): boolean;
-  /** The most syncs that this recording has of one node so far. The start of a program counts as several. */
-  countSyncs(): number;
+  /** The most that this recording has of one node so far. */
+  measureWork(): RecordedWork;
   /** Whether the latest recording shows that logs were rotated or compacted. */
   showsCompaction(marks: CompactionMarks): boolean;
   /** Ends the recording, and enumerates its states. */
