@@ -65,6 +65,9 @@ export const databaseObjects = [
 /** One of {@link databaseObjects}. */
 export type DatabaseObject = (typeof databaseObjects)[number];
 
+/** Where a link can lead, other than to a file. Only a job that promises to restore links gets these. */
+const otherLinkTargets = ['folder', 'nothing'] as const;
+
 /** A change of the source. One that does not fit the source or its present state does nothing. */
 export type SourceChange =
   | {
@@ -75,7 +78,8 @@ export type SourceChange =
       readonly secondsAgo?: number;
     }
   | { readonly is: 'edit'; readonly path: string; readonly secondsAgo?: number }
-  | { readonly is: 'link' | 'folder' | 'delete'; readonly path: string }
+  | { readonly is: 'link'; readonly path: string; readonly to?: (typeof otherLinkTargets)[number] }
+  | { readonly is: 'folder' | 'delete'; readonly path: string }
   | { readonly is: 'rename'; readonly path: string; readonly to: string }
   | { readonly is: 'files'; readonly path: string; readonly count: number }
   | { readonly is: 'age'; readonly days: number }
@@ -113,7 +117,10 @@ export const changeSchema = tagged<SourceChange, 'is'>('is', {
       secondsAgo,
     },
   ],
-  link: ['Makes a symbolic link to a file that never changes.', { path }],
+  link: [
+    'Makes a symbolic link.',
+    { path, to: optional('Where it leads; when absent, to a file that never changes.', oneOf(otherLinkTargets)) },
+  ],
   folder: ['Makes an empty folder.', { path }],
   edit: ['Overwrites a file in place, and keeps its size.', { path, secondsAgo }],
   delete: ['Deletes a file.', { path }],
@@ -157,6 +164,7 @@ function fixedFiles(laterNights: number): NightlyChanges {
     file('site/deploy.sh', 300, '755'),
     file('site/secret.pem', 300, '600'),
     { is: 'link', path: 'site/current' },
+    ...otherLinkTargets.map((to) => ({ is: 'link', path: `site/link-to-${to}`, to }) as const),
     { is: 'folder', path: 'uploads' },
   ];
   const later = drafts.map((draft, nth): readonly SourceChange[] => [
@@ -302,6 +310,7 @@ function randomFileChanges(): fc.Arbitrary<NightlyChanges> {
         weight: 3,
         arbitrary: fc.record({ is: fc.constantFrom(...(['delete', 'link', 'folder'] as const)), path: some }),
       },
+      fc.record({ is: fc.constant('link' as const), path: some, to: fc.constantFrom(...otherLinkTargets) }),
       fc.record({ is: fc.constant('rename' as const), path: some, to: some }),
     );
     const many = fc.record({
@@ -366,8 +375,9 @@ export function describeChange(change: SourceChange): string {
     case 'file':
       return `write "${change.path}"`;
     case 'link':
+      return `make the link "${change.path}"${change.to ? ` to ${change.to === 'folder' ? 'a folder' : 'nothing'}` : ''}`;
     case 'folder':
-      return `make the ${change.is} "${change.path}"`;
+      return `make the folder "${change.path}"`;
     case 'edit':
     case 'delete':
       return `${change.is} "${change.path}"`;

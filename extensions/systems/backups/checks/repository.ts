@@ -288,10 +288,13 @@ export class Repository implements View {
   #lost(): readonly Violation[] {
     const [, gone] = this.#gone().at(-1) ?? [];
     if (gone === undefined) return [];
+    // A job that rotates its backups gives the name to another.
+    const isNameTaken = this.restorable.some(({ id }) => id === gone.id);
+    const name = isNameTaken ? `the snapshot that was called ${gone.id}` : `snapshot ${gone.id}`;
     const loss =
       this.restorable.length === 0
-        ? `no backup can be restored: snapshot ${gone.id} was lost`
-        : `snapshot ${gone.id} was lost ${this.#whyOwed(gone)}`;
+        ? `no backup can be restored: ${name} was lost`
+        : `${name} was lost ${this.#whyOwed(gone)}`;
     const { problem } = this.hasChangedInPlace
       ? {}
       : (this.#last.find(({ id }) => id === gone.id) ?? this.damaged ?? {});

@@ -66,7 +66,10 @@ export class FileSource implements JobSource {
   }
 
   change(changes: readonly SourceChange[]): boolean {
-    if (!this.#versions.isFile) this.#varied.change(changes);
+    // A job that follows links by design would fail on one that leads nowhere.
+    const fits = (change: SourceChange): boolean =>
+      change.is !== 'link' || change.to === undefined || !this.#excused.includes('links');
+    if (!this.#versions.isFile) this.#varied.change(changes.filter(fits));
     return this.#varied.isVaried;
   }
 

@@ -61,6 +61,10 @@ describe.runIf(await allowsFence())('a job that saves files', { tags: 'long' }, 
     [tar("--exclude='.[a-z]*'"), /"\.env" is missing \(hidden-files\)/],
     [{ ...tar("--exclude='.[a-z]*'"), notPromised: { 'hidden-files': 'they are in git' } }, /^conforms$/],
     [{ ...tar('--mode=644 --dereference'), restores: ['modes'] }, /deploy.sh" has the mode 644 instead of 755/],
+    [
+      { ...archiveJob('find $SOURCE -exec ls -L {} + >/dev/null && tar -cf .new -C $SOURCE .'), restores: ['links'] },
+      /link-to-nothing/,
+    ],
     [mirror, /"draft1.txt" is back, although the source lacked it/],
   ])('with varied data (%#)', async (keys, outcome) => {
     expect(await outcomeOf(keys, DATA)).toMatch(outcome);
@@ -117,6 +121,13 @@ describe.runIf(await allowsFence())('a job that saves files', { tags: 'long' }, 
     const { verdict, totals } = await checkSystem(jobOf(tar('--dereference')), { scenarios: [DATA], jobs: 1 });
     const costs = totals?.incidents?.flatMap((each) => each.costs);
     expect([verdict, costs?.find(({ column }) => column === 'not restored')?.text]).toEqual(['conforms', 'links']);
+  });
+
+  test('that rotates its backups is not told that it holds the one which it has lost', async () => {
+    const backup = 'cd $BACKUP_DIR; tar -cf .new -C $SOURCE . && { mv daily.0 daily.1; mv .new daily.0; }';
+    expect(await outcomeOf({ ...archiveJob(), keep: 3, backup }, 'night after night')).toMatch(
+      /the snapshot that was called daily\.\d was lost/,
+    );
   });
 
   test('is shown the one name over which it trips', async () => {

@@ -32,6 +32,7 @@ export type Tree = ReadonlyMap<string, Entry>;
 const USUAL_MODE = 0o644;
 const DEEP_FOLDERS = 8;
 const LONGEST_SHOWN = 80;
+const LINK_TARGETS = { file: CONSTANT_FILE, folder: DATA_FOLDER, nothing: 'removed-long-ago' };
 
 /** Whether a new entry can have this path: no other is at it, above it or below it. */
 export function isFree(tree: Tree, path: string): boolean {
@@ -136,7 +137,7 @@ export class VariedFiles {
     } else if (old?.is === 'file') this.#alter(change, old, tree);
     else if (change.is === 'folder' && isFree(tree, path)) tree.set(path, { is: 'folder' });
     else if (change.is === 'link' && isFree(tree, path))
-      tree.set(path, { is: 'link', target: relative(dirname(`/${path}`), `/${CONSTANT_FILE}`) });
+      tree.set(path, { is: 'link', target: relative(dirname(`/${path}`), `/${LINK_TARGETS[change.to ?? 'file']}`) });
   }
 
   #addMany(folder: string, count: number, tree: Map<string, Entry>): void {
