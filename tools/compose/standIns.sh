@@ -94,7 +94,7 @@ postgres() {
   begin postgres
   # Debian keeps the server off the PATH.
   bin=$(dirname "$(realpath "$(PATH=/usr/lib/postgresql/15/bin:$PATH type -P postgres)")")
-  add "${programs[@]/#/$bin/}" bash date grep gunzip gzip mv sync
+  add "${programs[@]/#/$bin/}" bash date grep gunzip gzip mktemp mv sync tail tar
   # These programs find their other files by their own path.
   mkdir -p "$root$bin" "$root"/{var/run/postgresql,var/lib/postgresql/data}
   for name in "${programs[@]}"; do mv "$root/usr/bin/$name" "$root$bin" && ln -s "$bin/$name" "$root/usr/bin"; done

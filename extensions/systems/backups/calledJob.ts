@@ -89,6 +89,8 @@ export class CalledJob implements Job {
     if (this.runs.latest.hasWaitedOut) return;
     if (this.runs.latest.wasSpared)
       this.noteNotInjected(fault, 'it saw no moment at which the job had read only a part');
+    else if (fault === 'uploading' && this.runs.latest.failure !== undefined && !this.store.repository.hasLatest)
+      this.noteNotInjected(fault, 'the run has failed, and has left no backup whose files and rows could be compared');
     else if (
       fault !== 'changing' &&
       fault !== 'linked-source' &&

@@ -70,7 +70,10 @@ export const requestFaults = [
 /** One of {@link requestFaults}. */
 export type RequestFault = (typeof requestFaults)[number];
 
-/** What can be wrong with the data that a job saves. `unreachable` and `dying` are faults of a database server. */
+/**
+ * What can be wrong with the data that a job saves. `unreachable` and `dying` are faults of a database server, and
+ * `uploading` needs a source that has both a database and files.
+ */
 export const sourceFaults = [
   'unreadable',
   'missing',
@@ -80,6 +83,7 @@ export const sourceFaults = [
   'changing',
   'unreadable-folder',
   'linked-source',
+  'uploading',
 ] as const;
 
 /** One of {@link sourceFaults}. */
@@ -208,6 +212,8 @@ export interface ComparedSnapshot extends Snapshot {
   readonly lacksUnreadable?: boolean;
   /** A restore gives the plain data of that version, but not all that `changeData` has added or deleted. */
   readonly isIncomplete?: boolean;
+  /** The restored database has rows whose files the restore has not given. Says when those files were written. */
+  readonly lacksFiles?: 'older' | 'uploaded meanwhile';
   /** A restore succeeds, and gives no file at all. */
   readonly givesNothing?: boolean;
   /** The command that restores it in a compose file ends with an error. */

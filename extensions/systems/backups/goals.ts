@@ -40,6 +40,7 @@ export const situations = {
     text: 'the job ran while a folder of its source could not be entered',
   },
   'linked-source': { id: 'backup/linked-source', text: 'the job ran while its source was a symbolic link' },
+  uploading: { id: 'backup/uploading', text: 'a file and then its row were written while the job saved the files' },
   fillTemp: { id: 'backup/fillTemp', text: 'the job ran while the disk for its temporary files was full' },
   restoreLate: { id: 'backup/restoreLate', text: 'a backup was restored after months without a run' },
   loseMachine: { id: 'backup/loseMachine', text: 'the backups were restored on a new machine' },
@@ -105,6 +106,7 @@ const sourceScenarios: Readonly<Record<SourceFault, string>> = {
   changing: 'the source changes during a run',
   'unreadable-folder': 'a folder cannot be entered',
   'linked-source': 'the source is a link',
+  uploading: 'files are uploaded during a backup',
 };
 
 const traitScenarios: Readonly<Record<DataTrait, string>> = {

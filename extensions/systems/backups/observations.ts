@@ -65,6 +65,7 @@ const snapshotsSchema = listOf(
     version: optional(natural),
     lacksUnreadable: optional(flag),
     isIncomplete: optional(flag),
+    lacksFiles: optional(oneOf(['older', 'uploaded meanwhile'])),
     givesNothing: optional(flag),
     hasRestoreFailed: optional(flag),
     isOnlyLink: optional(flag),

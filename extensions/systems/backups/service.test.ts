@@ -10,7 +10,7 @@ import { reporting } from '../runner/reporting.ts';
 import { inFakeTime } from '../testing/fakeTime.ts';
 import { memoryBackups, type Trait } from '../testing/memoryBackups.ts';
 import { check, complaints } from '../testing/verdicts.ts';
-import type { Backups } from './driver.ts';
+import type { Backups, ComparedSnapshot } from './driver.ts';
 
 const options = { scenarios: ['stays for keepDays'], shrinkExecutions: 0 };
 
@@ -59,4 +59,50 @@ test.each([
   const report = caseReport(reporting, record, { out: '', complete: true });
   expect(report.verdict).toBe(verdict);
   expect(gapLines(report)).toContain('Skipped: "the power fails after a backup" (the backups go to a bucket).');
+});
+
+/** A job with files, whose backup in a run with uploads is as `flaw` says. */
+function withUploads(flaw: Partial<ComparedSnapshot> = {}, more: Partial<Backups> = {}): Backups {
+  const job = { ...memoryBackups('controlled'), service: 'backup' };
+  let flawedVersion: number | undefined;
+  return {
+    ...job,
+    faults: ['uploading'],
+    async renewSource(days, fault) {
+      const version = (await job.renewSource?.(days)) ?? 0;
+      if (fault === 'uploading') flawedVersion = version;
+      return version;
+    },
+    async list() {
+      const snapshots: readonly ComparedSnapshot[] = await job.list();
+      return snapshots.map((snapshot) => (snapshot.version === flawedVersion ? { ...snapshot, ...flaw } : snapshot));
+    },
+    ...more,
+  };
+}
+
+const uploads = { scenarios: ['files are uploaded'], shrinkExecutions: 0 };
+const lacking = { restorable: false, isIncomplete: true, problem: 'a row has no file' };
+
+test.each([
+  ['uploaded meanwhile', /copies the files before it dumps the database/, /dump the database first/],
+  ['older', /leaves out files/, /save all of the folder/],
+] as const)(
+  'rows without their files (%s) are one finding, with its cause and its repair',
+  async (lacksFiles, cause, repair) => {
+    const { findings } = await check(() => withUploads({ ...lacking, lacksFiles }), uploads);
+    const message = expect.stringMatching(/backup s2 restores without an error, but a row has no file/);
+    expect(findings.map(({ failure }) => failure)).toMatchObject([
+      { property: 'SP-3', kind: expect.stringMatching(cause), message },
+    ]);
+    expect(findings[0]?.failure.message).toMatch(repair);
+  },
+);
+
+test('a job conforms only if a backup was made beside the uploads', async () => {
+  expect((await check(() => withUploads(), uploads)).verdict).toBe('conforms');
+  const unseen = await check(() => withUploads({}, { hasSourceFaultStruck: () => false }), uploads);
+  // This job fails whenever its source has a fault.
+  const failing = await check((): Backups => ({ ...service(), faults: ['uploading'] }), uploads);
+  expect([unseen.verdict, failing.verdict]).toEqual(['unknown', 'unknown']);
 });

@@ -57,6 +57,11 @@ function usualGoals(): readonly Goal[] {
       }),
       tableRow: 0,
     },
+    goal('backup-uploads', 'files are uploaded during a backup', situations.uploading, {
+      do: 'breakSource',
+      fault: 'uploading',
+      days: 1,
+    }),
     goal('backup-database-down', 'the database is down during a backup', situations.unreachable, {
       do: 'failingNights',
       fault: 'unreachable',

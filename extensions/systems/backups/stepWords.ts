@@ -41,6 +41,7 @@ export const sourceWords: Readonly<Record<SourceFault, string>> = {
   changing: 'the source changes during the run',
   'unreadable-folder': 'a folder of the source cannot be entered',
   'linked-source': 'the source is a symbolic link to its folder',
+  uploading: 'files are uploaded during the run',
 };
 
 /** Completes "while ...". */

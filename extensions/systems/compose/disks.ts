@@ -77,7 +77,8 @@ export interface DiskOptions {
   readonly seed?: SeedVolume | undefined;
 }
 
-const pathOf = ({ volume }: Disk): string => `/disks/${volume}`;
+/** The folder of a disk in the container that runs the scripts. */
+export const pathOf = ({ volume }: Disk): string => `/disks/${volume}`;
 
 async function startKeeper({ docker, lease, toolImage, onLoopDevices, seed }: DiskOptions, disks: readonly Disk[]) {
   const withLoopDevices = {

@@ -59,6 +59,14 @@ const causes = {
     'take a lock, as by `flock`; if the scheduler forbids overlaps, declare `overlaps: false`',
   ],
   changing: ['since the copy is not consistent', 'dump in one transaction, or keep the writer out'],
+  'files-first': [
+    'since the job copies the files before it dumps the database',
+    'dump the database first, and copy the files after it; if the job stops the application from writing meanwhile, declare `notPromised: {uploading: REASON}`',
+  ],
+  'files-left-out': [
+    'since the job leaves out files',
+    'save all of the folder in each run, and restore the copy of the files that belongs to the dump',
+  ],
   'short-pages': ['since the job reads only a part of a listing'],
   'late-restore': ['since a restore cleans up'],
   repair: [
@@ -75,6 +83,7 @@ type Cause = keyof typeof causes;
 const harms = [
   'no backup is left',
   'a backup differs from its source',
+  'a backup has rows without their files',
   'the newest backup is lost',
   'a run reports success without a backup',
   'a restore reports success with less data',
@@ -148,11 +157,14 @@ export class BackupFindings implements View {
     // The next run only tells what the loss was. Whatever else it shows follows from that.
     if (this.#suspected !== undefined && this.#suspected.listing !== this.#line) return;
     const cause = this.#causeOf(violation);
-    const blamed = cause === 'incomplete' ? undefined : fault;
+    const blamed = cause === 'incomplete' || cause === 'files-left-out' ? undefined : fault;
     const lines = [...(blamed ? [blamed.line] : []), ...(violation.lines ?? [])].sort((one, other) => one - other);
     const advice = this.#advice(violation, cause);
     const steps = this.#stepsFor(cause);
-    const told = [blamed?.text, violation.message, this.#runs.times, this.#runs.pauses].filter(Boolean).join('; ');
+    // Such a backup counts as none, but its owner would be misled by hearing that it is lost.
+    const { id, problem } = this.#repository.damaged ?? {};
+    const seen = isOfFiles(cause) ? `backup ${id} restores without an error, but ${problem}` : violation.message;
+    const told = [blamed?.text, seen, this.#runs.times, this.#runs.pauses].filter(Boolean).join('; ');
     const message = advice === undefined ? told : `${told} (${advice})`;
     const plain = { ...violation, message, advice, lines, precedence: this.#runs.precedence, ...(steps && { steps }) };
     // Causes are told from what a restore gives, which the kit knows only where it owns the source.
@@ -223,8 +235,9 @@ export class BackupFindings implements View {
     if (cause === undefined) return { ...violation, cause: { name: `${property}: ${kind}`, gravity } };
     const explainedBy = [...this.#explaining(cause), ...this.#traits.filter((trait) => trait !== cause)];
     // A backup that lacks data replaces no other, so the losses that follow from that tell less than the lack itself.
+    const isLacking = isOfData(cause) || isOfFiles(cause);
     const tellsLess =
-      harm === undefined || (isOfData(cause) && property !== 'SP-3' && this.#repository.damaged !== undefined);
+      harm === undefined || (isLacking && property !== 'SP-3' && this.#repository.damaged !== undefined);
     const rank = 10 * (gravity + (tellsLess ? harms.length : 0) + 2 * harms.length * explainedBy.length);
     return {
       ...violation,
@@ -238,6 +251,7 @@ export class BackupFindings implements View {
   #harmOf({ property, kind }: Violation, cause: Cause | undefined): (typeof harms)[number] | undefined {
     const { restorable, hasLostNewest } = this.#repository;
     if (cause === 'volume') return 'no backup is left';
+    if (isOfFiles(cause)) return 'a backup has rows without their files';
     if (cause === 'restore') return 'a restore reports success with less data';
     if (property === 'SN-25') return 'a run reports success without a backup';
     if (property === 'SP-3')
@@ -259,6 +273,8 @@ export class BackupFindings implements View {
     const isInRun = cause?.run === latest.line;
     const onlyTrait = this.#runs.traits.size === 1 ? this.#traits[0] : undefined;
     if (damaged?.isOnlyLink) return 'linked-source';
+    if (damaged?.lacksFiles === 'uploaded meanwhile') return 'files-first';
+    if (damaged?.lacksFiles && (cause === undefined || cause.fault === 'uploading')) return 'files-left-out';
     if (damaged?.isIncomplete && !isInRun && !hasChangedInPlace) return onlyTrait ?? 'incomplete';
     if (cause === undefined) return this.#runs.hasVariedData && !hasChangedInPlace ? (onlyTrait ?? 'varied') : 'calm';
     // Until the job has cleaned up once without a fault, the fault may have nothing to do with the loss of an older backup.
@@ -290,6 +306,7 @@ export class BackupFindings implements View {
     if (cause === 'varied') return ['calm'];
     if (cause !== 'incomplete' && isOfData(cause)) return damaged ? [] : ['calm'];
     if (['calm', 'incomplete', 'machine', 'volume', 'restore', 'linked-source'].includes(cause)) return [];
+    if (isOfFiles(cause)) return [];
     const ofData: readonly Cause[] = damaged?.isIncomplete ? ['incomplete'] : [];
     if (cause === 'unclear') return ['calm', 'misled', 'early', ...telling, ...ofData];
     const isCutShort = cause === 'power' && this.#runs.latest.hit !== undefined;
@@ -331,9 +348,15 @@ function isOfData(cause: Cause | undefined): boolean {
   return cause === 'incomplete' || dataTraits.some((trait) => trait === cause);
 }
 
+/** Whether a cause leaves a restored database with rows whose files are not there. */
+function isOfFiles(cause: Cause | undefined): boolean {
+  return cause === 'files-first' || cause === 'files-left-out';
+}
+
 /** A harm that looks as if it needed no fault may still follow from one that came earlier in its scenario. */
 function harshnessOf(cause: Cause, { hasHadFault }: Runs): number {
-  if (!hasHadFault && (cause === 'calm' || cause === 'varied' || isOfData(cause))) return harshnesses.none;
+  if (!hasHadFault && (cause === 'calm' || cause === 'varied' || isOfData(cause) || isOfFiles(cause)))
+    return harshnesses.none;
   return cause === 'power' ? harshnesses.power : harshnesses.other;
 }
 

@@ -140,8 +140,9 @@ async function verdictOf({ keys, scenario }: Mutant, replace?: Replacement): Pro
 test('the injection of every fault is removed by a mutant of the kit', () => {
   // Retries are refused by the same code as a single request, and only within the sweep of that.
   // Varied times have no scenario of their own, and `../times.test.ts` shows that they catch their flaw.
+  // Only the backup service of a compose file has both a database and files.
   const spared = faultNames.filter((name) => !mutants.some(({ fault }) => fault === name));
-  expect(spared).toEqual(['refuse-retries', 'varied-times']);
+  expect(spared).toEqual(['refuse-retries', 'uploading', 'varied-times']);
 });
 
 describe.runIf((await allowsFence()) && !(await straceObstacle()))('a sound job', { tags: 'long' }, () => {

@@ -11,6 +11,7 @@ import type { Disks } from '../disks.ts';
 import type { Stack } from '../stack.ts';
 import type { BackupLayout } from './layout.ts';
 import { SAMPLE_BYTES } from './sample.ts';
+import { OpenWatch } from './watch.ts';
 
 const TABLE = 'inet tabletproof-hold';
 
@@ -28,23 +29,6 @@ const PLANT = `for depth in 1 2 3 4; do
 /** No firewall sees a dump through a Unix socket. PostgreSQL opens the files of a table anew for each connection. */
 const LARGE_TABLES = `find $1 -type f -path '*/base/*' -size +2M`;
 
-/** Asks fanotify for FAN_OPEN_PERM on some files, and never answers. The kernel lets each `open` go on once this program ends. */
-const WATCH = `my ($init, $mark) = (split " ", $ENV{CALLS});
-  my $events = syscall($init, 4, 0);
-  $events >= 0 or die "$!\\n";
-  syscall($mark, $events, 1, 0x10000, -100, my $path = $_) == 0 or die "$!\\n" for @ARGV;
-  $| = 1; print "watching\\n";
-  open(my $queue, "<&=", $events); sysread($queue, my $event, 4096);
-  print "held\\n"; sleep`;
-
-const START_WATCH = `script=$1; shift; : >/tmp/hold
-  CALLS=$FANOTIFY perl -e "$script" "$@" >/tmp/hold 2>&1 &
-  echo $! >/tmp/hold.pid
-  until [ -s /tmp/hold ]; do sleep 0.01; done`;
-
-/** The numbers of fanotify_init and fanotify_mark. */
-const FANOTIFY = process.arch === 'x64' ? '300 301' : '262 263';
-
 /** What a held job was reading. */
 export type Reading = 'answers' | 'files';
 
@@ -53,12 +37,14 @@ export class Hold {
   private readonly stack: Stack;
   private readonly layout: BackupLayout;
   private readonly data: Disks;
+  readonly #watch: OpenWatch;
 
   /** @param data the disks of the database. */
   constructor(stack: Stack, layout: BackupLayout, data: Disks) {
     this.stack = stack;
     this.layout = layout;
     this.data = data;
+    this.#watch = new OpenWatch(data, 'database');
   }
 
   /** Prepares to hold the next run. */
@@ -68,13 +54,13 @@ export class Hold {
     const { backup, node, isOffline } = this.layout;
     const script = backup.service === node && !isOffline ? `${LARGE_TABLES}; ${PLANT}` : PLANT;
     const files = (await this.data.runOnEach(script)).flatMap((output) => output.split('\n')).filter(Boolean);
-    await this.data.run(`FANOTIFY='${FANOTIFY}'; ${START_WATCH}`, WATCH, ...files);
+    await this.#watch.start(files);
   }
 
   /** Waits until the job is held. Gives undefined if it ends first. */
   async reached(hasEnded: () => boolean): Promise<Reading | undefined> {
     for (; !hasEnded(); await sleep(durations.composeBackup.pollMs)) {
-      if (this.layout.readsFiles && (await this.data.run('cat /tmp/hold')).endsWith('held')) return 'files';
+      if (this.layout.readsFiles && (await this.#watch.heldAt()) !== undefined) return 'files';
       if (this.#hasFirewall && /packets [1-9]/.test(await this.#network(`nft list table ${TABLE}`))) return 'answers';
     }
     return undefined;
@@ -83,7 +69,7 @@ export class Hold {
   /** Lets the job go on. */
   async release(): Promise<void> {
     if (this.#hasFirewall) await this.#network(`nft delete table ${TABLE} 2>/dev/null || :`);
-    if (this.layout.readsFiles) await this.data.run('kill $(cat /tmp/hold.pid) 2>/dev/null || :; : >/tmp/hold.pid');
+    if (this.layout.readsFiles) await this.#watch.stop();
   }
 
   get #hasFirewall(): boolean {

@@ -55,6 +55,9 @@ test.each<[Service, object, RegExp]>([
   [{ volumes: [socket] }, {}, /job has Docker's socket.*Remove it for the test/s],
   [{ environment: { BORG_REPO: 'ssh://me@nas/./shop' } }, {}, /remote in BORG_REPO \(ssh\).*mounted folder/s],
   [{}, { offline: true }, /job does not mount the volume/],
+  [{}, { files: ['/uploads'] }, /\/uploads lies in no named volume/],
+  [{ volumes: [{ ...data, source: 'files' }] }, { files: ['/var/lib/mysql/..'] }, /lies in no named volume/],
+  [{ volumes: [{ ...data, target: '/data' }] }, { files: ['/data/uploads'] }, /lies in the volume of the database/],
   [{}, { notPromised: { powr: 'a battery' } }, /did you mean power/],
   [{}, { service: 'jobs' }, /jobs is no service.*did you mean job/],
 ])('a backup is refused for %j %j', (job, keys, message) => {
@@ -63,4 +66,12 @@ test.each<[Service, object, RegExp]>([
 
 test('the backup of several nodes is refused', () => {
   expect(() => layoutOf(clusterWith({}, {}, ['a', 'b']))).toThrow('more than one server');
+});
+
+test("the application's files get a disk that a restore may write, and the host's folder is never mounted", () => {
+  const job = { volumes: [{ type: 'bind', source: tempFolder(), target: '/app', read_only: true }] };
+  const layout = layoutOf(clusterWith(job, { files: ['/app/uploads/'] }));
+  expect(layout?.fileFolders).toEqual(['/app/uploads']);
+  const mounts = layout && storageFor(layout.cluster, new Map()).mountsOf('job');
+  expect(mounts).toMatchObject([{ type: 'volume', source: 'disk2', target: '/app', read_only: false }]);
 });

@@ -4,7 +4,7 @@
  * Planning needs no Docker engine, and refuses what the kit cannot imitate.
  */
 
-import { basename } from 'node:path';
+import { basename, posix } from 'node:path';
 import { didYouMean } from '../../../../model/util/closest.ts';
 import type { Flaw } from '../../../../model/util/flaw.ts';
 import { serviceBackups } from '../../backups/service.ts';
@@ -28,6 +28,8 @@ const FOR_BACKUPS = /backup|dump|archive|snapshot|repo|bak\b|export|dest/i;
 /** The programs that restore through a connection to a running server. */
 const CLIENTS = /\b(psql|pg_restore|mysql|mariadb|myloader|mongorestore|mongoimport|(redis|valkey)-cli)(?![\w/.:-])/;
 
+const ARCHIVES_LOG = /archive_command|archive-push|wal-push/;
+
 /** How the backup of a compose file is tried. */
 export interface BackupLayout {
   readonly cluster: DeclaredCluster;
@@ -43,6 +45,10 @@ export interface BackupLayout {
   /** The object stores of the file that may hold the backups. */
   readonly bucketServices: readonly string[];
   readonly usesKitBucket: boolean;
+  /** The folders of the backup service that hold the application's files. */
+  readonly fileFolders: readonly string[];
+  /** Whether a restore may replay a log that the database has written after the backup. */
+  readonly mayReplayLog: boolean;
 }
 
 /** Those of a node's folders that hold the data of its server, by the surest sign that any of them has. */
@@ -101,6 +107,28 @@ function flawsOf({ files, nodes, block }: DeclaredCluster, backup: WrittenBackup
       expected: `one of ${known.join(', ')}`,
     })),
   ].flatMap((flaw) => flaw || []);
+}
+
+/** The innermost mount of a service that holds a folder. */
+function mountOf({ volumes = [] }: Service, folder: string): Mount | undefined {
+  const around = volumes.filter(({ target }) => isWithin(folder, normalized(target)));
+  return around.toSorted((one, other) => other.target.length - one.target.length)[0];
+}
+
+function fileFlaws(job: Service, { service, files = [] }: WrittenBackup, isData: (mount: Mount) => boolean): Flaw[] {
+  return files.flatMap((folder, nth) => {
+    const mount = mountOf(job, posix.resolve('/', folder));
+    const pointer = `/x-tabletproof/backup/files/${nth}`;
+    const expected = `a folder in which ${service} has the application's files, by its path in that container`;
+    const isFile = mount?.type === 'bind' && statOf(mount.source ?? '')?.isDirectory() === false;
+    if (mount?.source === undefined || isFile || !['volume', 'bind'].includes(mount.type))
+      return {
+        pointer,
+        found: `${folder} lies in no named volume or folder of the host that ${service} mounts`,
+        expected,
+      };
+    return isData(mount) ? { pointer, found: `${folder} lies in the volume of the database`, expected } : [];
+  });
 }
 
 /** The service with a command that only waits. */
@@ -173,6 +201,11 @@ export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
     throw errorOf(first.files, [{ pointer: '/x-tabletproof/backup', found, expected: 'that volume in both services' }]);
   }
 
+  const ofFiles = fileFlaws(given.service, backup, isData);
+  if (ofFiles.length > 0) throw errorOf(first.files, ofFiles);
+  const fileFolders = [...new Set(backup.files?.map((folder) => posix.resolve('/', folder)))];
+  const fileMounts = fileFolders.flatMap((folder) => mountOf(given.service, folder) ?? []);
+
   const toBucket = (name: string) => redirectedTo(`${GATE}:${BUCKET_PORT}`, project, viewOf(project, name));
   const redirected = (name: string): Service => {
     const own = project.services[name] ?? {};
@@ -180,7 +213,11 @@ export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
   };
   const database = redirected(node);
   const own = withNetworksOf(project, redirected(service), database);
-  const job = { ...own, tmpfs: [...(own.tmpfs ?? []), `${PROGRAMS}:exec,mode=1777`] };
+  // `restore` writes the files, which the job itself may only read. They get a disk, so the real ones stay out of reach.
+  const volumes = (own.volumes ?? []).map((mount) =>
+    fileMounts.includes(mount) ? { ...mount, read_only: false } : mount,
+  );
+  const job = { ...own, volumes, tmpfs: [...(own.tmpfs ?? []), `${PROGRAMS}:exec,mode=1777`] };
   const restorer = isOffline ? `${service}-restore` : service;
   const others = mapValues(project.services, (each) =>
     // The job never ends or becomes healthy, so no service may wait for that.
@@ -199,7 +236,7 @@ export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
     { ...block, skip: skip.filter((name) => !started.includes(name)) },
   );
   const furtherDisks = {
-    [service]: backupFoldersOf(job, backup),
+    [service]: [...backupFoldersOf(job, backup), ...fileMounts.map(({ target }) => normalized(target))],
     ...Object.fromEntries(bucketServices.map((name) => [name, 'data' as const])),
   };
   const usesKitBucket = [service, node].some((name) => Object.keys(toBucket(name)).length > 0);
@@ -212,5 +249,7 @@ export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
     readsFiles,
     bucketServices,
     usesKitBucket,
+    fileFolders,
+    mayReplayLog: (isOffline && viewOf(project, node).says(ARCHIVES_LOG)) || /binlog/.test(backup.restore),
   };
 }

@@ -50,6 +50,8 @@ export class ComposeListings {
   readonly #ofLinks = new Map<string, Comparison>();
   /** The backups for whose restore a program was missing. */
   readonly #unrunnable = new Set<string>();
+  /** A folder of `files` that a restore has left without any of the kit's files. */
+  #emptyFolder: string | undefined;
   #replaysLog = false;
   #hasWorked = false;
   #underWay: Promise<readonly ComparedSnapshot[]> | undefined;
@@ -141,6 +143,10 @@ export class ComposeListings {
       const advice = program ? `. It calls ${program}, but reaches no remote. ${FOR_A_REMOTE}` : '';
       throw commands.mistake(`the first run has stored nothing in a volume of ${service} or in a bucket${advice}`);
     }
+    if (this.#emptyFolder !== undefined && !snapshots.some(({ restorable }) => restorable))
+      throw commands.mistake(
+        `after the first run, restore has brought back the database, but none of the files in ${this.#emptyFolder}. Either the job does not save that folder, or restore does not fill it`,
+      );
     if (snapshots.some(({ version }) => version !== undefined)) return;
     if (first === undefined) {
       const [example = ''] = written.keys();
@@ -190,7 +196,9 @@ export class ComposeListings {
   /** The files on which a restore depends: a dump on itself, and a backup in a repository on all that is no other's. */
   #sourcesOf(id: string, own: readonly string[]): readonly string[] {
     if (own.length === 0) return [''];
-    if (own.some((path) => path.endsWith(`/${basename(id)}`) && /\.\w+$/.test(id))) return own;
+    const isDump = own.some((path) => path.endsWith(`/${basename(id)}`) && /\.\w+$/.test(id));
+    // The copy of the application's files lies beside the dump, under a name that only `restore` knows.
+    if (isDump && this.parts.layout.fileFolders.length === 0) return own;
     const ofOthers = this.#ids.flatMap((other) => (other === id ? [] : ownFiles(other, this.#now)));
     return [...this.#now.keys()].filter((path) => own.includes(path) || !ofOthers.includes(path));
   }
@@ -204,8 +212,9 @@ export class ComposeListings {
   }
 
   async #restored(id: string): Promise<Comparison> {
-    const { layout, database, commands, sample, structure, bucket } = this.parts;
+    const { layout, database, commands, sample, structure, bucket, files, uploads } = this.parts;
     await database.lose();
+    await using _ = await files.lose();
     const beganMs = performance.now();
     if (!layout.isOffline) await database.startEmpty();
     const { output, failure } = await commands.attempt('restore', { SNAPSHOT: id });
@@ -223,6 +232,12 @@ export class ComposeListings {
         const more = lacking.length > MOST_NAMED ? `, and ${lacking.length - MOST_NAMED} more` : '';
         const problem = `in the restored database, ${lacking.slice(0, MOST_NAMED).join(', ')}${more}`;
         return { ...result, restorable: false, isIncomplete: true, problem };
+      }
+      const missing = await uploads.missing(operations, this.#versions.get(id) ?? result.version ?? 0);
+      if (missing !== undefined) {
+        const { emptyFolder, ...difference } = missing;
+        this.#emptyFolder = emptyFolder;
+        return { ...result, restorable: false, isIncomplete: true, ...difference };
       }
       const megabytes = operations.readValue ? Math.round(SAMPLE_BYTES / 1e6) : 0;
       return { ...result, recovery: { ms, megabytes, lostWrites, replaysLog: false } };

@@ -13,6 +13,8 @@ import type { Parts } from './parts.ts';
 const { writerMs, pollMs } = durations.composeBackup;
 /** The first round may have begun before the job was held. */
 const ROUNDS_WHILE_HELD = 3;
+/** A job that opens its files without end is held no more often than this in one run. */
+const MOST_HOLDS = 100;
 /** How programs say that they have not reached a server. */
 const OF_THE_NETWORK = /resol|lookup|network|connect|timed? ?out|remote|upload/i;
 
@@ -36,8 +38,9 @@ export class ComposeNights {
   }
 
   readonly renewSource = async (days: number, fault?: SourceFault): Promise<number> => {
-    const { commands, database, sample, volumes } = this.parts;
+    const { commands, database, sample, uploads, volumes } = this.parts;
     commands.day += days;
+    await uploads.renew(await database.live(), commands.day);
     await sample.renew(await database.live(), commands.day);
     // A base backup would wait minutes for a slow checkpoint of the large values.
     if (!this.#hasWorked) await database.checkpoint();
@@ -55,15 +58,17 @@ export class ComposeNights {
   };
 
   readonly backup = async (): Promise<void> => {
-    const { commands, layout } = this.parts;
+    const { commands, layout, files, uploads } = this.parts;
     await this.#reach(BEGINNING);
     await this.#hold.arm();
+    if (this.#fault === 'uploading') await files.startWatch(uploads.pathsToSave);
     let hasEnded = false;
     const running = commands.attempt('run').finally(() => {
       hasEnded = true;
     });
     const load = this.#fault === 'changing' ? this.#load(() => hasEnded) : undefined;
-    await Promise.all([this.#inTheMiddle(() => hasEnded), load]);
+    const uploading = this.#fault === 'uploading' ? this.#upload(() => hasEnded) : undefined;
+    await Promise.all([this.#inTheMiddle(() => hasEnded), load, uploading]);
     const failure = (await running).failure?.message;
     await this.fill(false);
     if (failure !== undefined && !this.#hasWorked) {
@@ -128,7 +133,7 @@ export class ComposeNights {
       const reading = await this.#hold.reached(hasEnded);
       if (reading === undefined) return;
       this.listings.hasJobRead = true;
-      this.hasFaultStruck = this.#fault !== undefined;
+      this.hasFaultStruck ||= this.#fault !== undefined && this.#fault !== 'uploading';
       if (this.#fault === 'dying') await this.parts.database.kill();
       if (this.#fault === 'changing') await this.#change(reading);
       await this.#reach(MIDDLE);
@@ -143,6 +148,31 @@ export class ComposeNights {
     while (this.#rounds < rounds && performance.now() < endMs) await sleep(pollMs);
     // A copy of live files is sound only by luck, for as long as the server's log reaches back to its beginning.
     if (reading === 'files' && this.parts.layout.isOffline) await this.parts.database.checkpoint();
+  }
+
+  /** Holds the job each time that it comes to the application's files, and stores an upload that it may have passed. */
+  async #upload(hasEnded: () => boolean): Promise<void> {
+    const { database, files, uploads } = this.parts;
+    const writes: Promise<unknown>[] = [];
+    try {
+      const operations = await database.live();
+      while (!hasEnded() && writes.length < MOST_HOLDS) {
+        const path = await files.watch.heldAt();
+        if (path === undefined) {
+          await sleep(pollMs);
+          continue;
+        }
+        const ids = await uploads.storeFilesBeside(path);
+        const rows = Promise.allSettled(ids.map((id) => operations.write(id)));
+        writes.push(rows);
+        await Promise.race([rows, sleep(writerMs, undefined, { ref: false })]);
+        this.hasFaultStruck = true;
+        await files.watch.allow();
+      }
+    } finally {
+      await files.watch.stop();
+    }
+    await Promise.all(writes);
   }
 
   /** The last writes come after the run, so that the loss of the disk has some to cost. */

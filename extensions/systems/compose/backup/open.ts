@@ -5,6 +5,7 @@
 
 import { TargetError } from '../../../../adapters/adapter.ts';
 import { messageOf } from '../../../../fixtures/errors.ts';
+import { listed } from '../../../../reports/outline/sentences.ts';
 import { durations } from '../../../host/durations.ts';
 import { Scope } from '../../../host/processes/scope.ts';
 import type { Backups } from '../../backups/driver.ts';
@@ -21,30 +22,47 @@ import { runSetup } from '../startup.ts';
 import { KitBucket } from './bucket.ts';
 import { BackupCommands } from './commands.ts';
 import { DatabaseNode } from './database.ts';
+import { FileVolumes } from './fileVolumes.ts';
 import type { BackupLayout } from './layout.ts';
 import { ComposeListings } from './listings.ts';
 import { ComposeNights } from './nights.ts';
 import type { Parts } from './parts.ts';
 import { Sample, SPARE_ID } from './sample.ts';
 import { Structure } from './structure.ts';
+import { Uploads } from './uploads.ts';
 import { Volumes } from './volumes.ts';
+
+/** A backup without files has no use for the fault that concerns them. */
+const faultsOf = ({ fileFolders }: BackupLayout) =>
+  backupFaults.filter((fault) => fault !== 'uploading' || fileFolders.length > 0);
 
 /** The faults that the engine, the store or the block leave out, with the reasons. */
 function faultsLeftOut({ obstacles }: Blueprint, layout: BackupLayout): Readonly<Record<string, string>> {
-  const { backup, cluster, readsFiles } = layout;
+  const { backup, cluster, readsFiles, mayReplayLog } = layout;
   const noHold = readsFiles ? obstacles.loopDevices : obstacles.firewall;
   const declared = Object.entries({ ...cluster.block.notPromised, ...backup.notPromised });
-  return {
+  const { loopDevices } = obstacles;
+  const reasons: Readonly<Record<string, string>> = {
     ...(noHold && { dying: noHold, kill: noHold }),
-    ...(obstacles.loopDevices && { 'full-disk': obstacles.loopDevices, power: obstacles.loopDevices }),
-    ...Object.fromEntries(declared.filter(([name]) => backupFaults.some((fault) => fault === name))),
+    ...(loopDevices && { 'full-disk': loopDevices, power: loopDevices, uploading: loopDevices }),
+    ...(mayReplayLog && {
+      uploading: 'a restore replays the log of the database, which no copy of files keeps up with',
+    }),
+    ...Object.fromEntries(declared),
   };
+  return Object.fromEntries(
+    Object.entries(reasons).filter(([name]) => faultsOf(layout).some((fault) => fault === name)),
+  );
 }
 
-function notesOn({ backup, node, isOffline, usesKitBucket }: BackupLayout): readonly string[] {
+function notesOn({ backup, node, isOffline, usesKitBucket, fileFolders }: BackupLayout): readonly string[] {
   const how = isOffline ? `onto the empty disk of ${node}, which was started afterwards` : `into a new, empty ${node}`;
+  const compared =
+    fileFolders.length === 0
+      ? 'Nothing but that database was compared.'
+      : `The files in ${listed(fileFolders)} were restored with it, and compared with its rows.`;
   return [
-    `The backups of ${backup.service} were restored ${how} (see offline under backup). Nothing but that database was compared.`,
+    `The backups of ${backup.service} were restored ${how} (see offline under backup). ${compared}`,
     'The backups were taken to outlive the disk of the database. On the same machine, they may not.',
     ...(usesKitBucket ? ["The kit's own bucket stood in for any that the variables name."] : []),
   ];
@@ -66,7 +84,7 @@ function declarationsOf(blueprint: Blueprint, layout: BackupLayout) {
     ...(keep === 'all' ? { keepsAll: true } : keepDays && { keepDays }),
     jobs: jobsOf(blueprint),
     settleMs: Math.max(cluster.block.settleMs ?? 0, durations.composeBackup.settleMs),
-    faults: backupFaults,
+    faults: faultsOf(layout),
     without,
     machineLimits: Object.keys(without).filter((name) => Object.values(blueprint.obstacles).includes(without[name])),
     notPromised: Object.fromEntries(Object.entries(notPromised).filter(([name]) => ids.includes(name))),
@@ -86,6 +104,8 @@ async function startParts(starts: FirstStart, layout: BackupLayout, settleMs: nu
   await scout.close();
   const volumes = new Volumes(stack, layout);
   await volumes.addScripts();
+  const files = new FileVolumes(stack, layout, volumes);
+  await files.create();
   const database = new DatabaseNode(stack, layout, roles, volumes, settleMs);
   await database.keepEmptyState();
   return {
@@ -96,6 +116,8 @@ async function startParts(starts: FirstStart, layout: BackupLayout, settleMs: nu
     sample: new Sample(),
     structure: new Structure(layout.cluster.protocol.name, database),
     volumes,
+    files,
+    uploads: new Uploads(files),
     bucket,
   };
 }
@@ -110,7 +132,7 @@ async function openCopy(starts: FirstStart, layout: BackupLayout, isFirst: boole
     await database.expectLosable();
     await database.live();
   }
-  await parts.structure.create();
+  await parts.structure.create(layout.cluster.login.writer?.user);
   const { failure } = await commands.attempt('setup');
   if (failure !== undefined) throw commands.mistake(failure.message);
   const listings = new ComposeListings(parts);

@@ -4,9 +4,11 @@ import type { Stack } from '../stack.ts';
 import type { KitBucket } from './bucket.ts';
 import type { BackupCommands } from './commands.ts';
 import type { DatabaseNode } from './database.ts';
+import type { FileVolumes } from './fileVolumes.ts';
 import type { BackupLayout } from './layout.ts';
 import type { Sample } from './sample.ts';
 import type { Structure } from './structure.ts';
+import type { Uploads } from './uploads.ts';
 import { type Contents, contentsOf, type Volumes } from './volumes.ts';
 
 /** What the runs of the job and the restores of its backups share. */
@@ -18,6 +20,8 @@ export interface Parts {
   readonly sample: Sample;
   readonly structure: Structure;
   readonly volumes: Volumes;
+  readonly files: FileVolumes;
+  readonly uploads: Uploads;
   readonly bucket: KitBucket | undefined;
 }
 

@@ -72,6 +72,9 @@ export interface Compared extends Comparison {
 const idOf = (number: number): string => `w${number}`;
 const markOf = (version: number): string => idOf(1_000_000 + version);
 
+/** The id of the row that belongs to an uploaded file. */
+export const uploadIdOf = (nth: number): string => idOf(2_000_000 + nth);
+
 /** An id that no version has. */
 export const SPARE_ID = idOf(0);
 

@@ -76,6 +76,12 @@ const inMongodb: Design = {
   },
 };
 
+/** A job that logs in as the application may read only the tables of that account. */
+function handingOver(account: string): readonly string[] {
+  const role = `"${account.replaceAll('"', '""')}"`;
+  return [`${STEADY}s`, `${STEADY}_lines`].map((table) => `ALTER TABLE ${table} OWNER TO ${role}`);
+}
+
 const byProtocol = new Map<string, Design>([
   [postgres.name, inSql(postgresDialect, [...tablesWith('serial'), `SELECT setval('${STEADY}s_id_seq', 1000)`])],
   [mysql.name, inSql(mysqlDialect, tablesWith('integer AUTO_INCREMENT'))],
@@ -93,9 +99,14 @@ export class Structure {
     this.#design = byProtocol.get(protocol);
   }
 
-  /** Called once on the live database, which has the client's tables. */
-  async create(): Promise<void> {
+  /**
+   * Called once on the live database, which has the client's tables.
+   * @param writer the account of the application, if that is not the one of the queries.
+   */
+  async create(writer?: string): Promise<void> {
     await this.#design?.create(this.server);
+    if (writer !== undefined && this.#design === byProtocol.get(postgres.name))
+      for (const statement of handingOver(writer)) await this.server.query(statement);
     this.#wanted = await this.#items();
   }
 

@@ -1,10 +1,10 @@
 /** Sorts the disks of a copy into those of the database and those for backups, and looks after the latter. */
 
 import { readdirSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import { isWithin, normalized } from '../copy/dataFolders.ts';
+import { dirname, join, posix, relative } from 'node:path';
+import { isWithin, mountAround, normalized, sourceKey } from '../copy/dataFolders.ts';
 import type { Disk } from '../copy/storage.ts';
-import type { Disks } from '../disks.ts';
+import { type Disks, pathOf } from '../disks.ts';
 import { statOf } from '../file/hostPaths.ts';
 import { smallText } from '../file/mounted.ts';
 import type { Mount } from '../file/project.ts';
@@ -111,6 +111,16 @@ export class Volumes {
   /** Whether a stored file gets older when days pass. */
   isAged(path: string): boolean {
     return this.#foldersAmong(this.#stores).some(({ volume }) => path.includes(`/${volume}/`));
+  }
+
+  /** Where the scripts of the disks find a path of the backup service, and the disk that has it. */
+  locate(path: string): { readonly disk: string; readonly path: string } {
+    const { cluster, backup } = this.layout;
+    const mount = mountAround(cluster, backup.service, path);
+    const keyOf = (each: Mount | undefined) => each && (sourceKey(cluster.project, each) ?? each);
+    const disk = this.stack.blueprint.storage.disks.find((each) => keyOf(this.#mountOf(each)) === keyOf(mount));
+    if (mount === undefined || disk === undefined) throw new RangeError(`no disk holds ${path}`);
+    return { disk: pathOf(disk), path: posix.join(pathOf(disk), posix.relative(mount.target, path)) };
   }
 
   /** Gives each disk the scripts and settings of the host's folder that it replaces. */

@@ -6,6 +6,7 @@ import {
   described,
   either,
   flag,
+  listOf,
   mapOf,
   oneOf,
   optional,
@@ -13,7 +14,7 @@ import {
 } from '../../../../model/util/schema.ts';
 
 /** The faults of a backup that containers allow. */
-export const backupFaults = ['changing', 'unreachable', 'dying', 'kill', 'full-disk', 'power'] as const;
+export const backupFaults = ['changing', 'uploading', 'unreachable', 'dying', 'kill', 'full-disk', 'power'] as const;
 
 /** The backup as the block has it. Each command is a script for a shell in the container of the service. */
 export interface WrittenBackup {
@@ -21,6 +22,7 @@ export interface WrittenBackup {
   readonly run: string;
   readonly list: string;
   readonly restore: string;
+  readonly files?: readonly string[];
   readonly setup?: string;
   readonly unlock?: string;
   readonly offline?: boolean;
@@ -36,7 +38,11 @@ export const writtenBackupSchema = closed<WrittenBackup>({
   service: described('In whose image the commands run. Its own command is not started.', text(200, 1)),
   run: described('Makes one backup, and cleans up.', script),
   list: described('Prints the id of each backup that it offers, one a line.', script),
-  restore: described('Restores the backup $SNAPSHOT into the empty database.', script),
+  restore: described('Restores the backup $SNAPSHOT into the empty database, and into the folders of `files`.', script),
+  files: optional(
+    "The folders of the service in which the job saves the application's files, such as uploads.",
+    listOf(text(500, 1), 20),
+  ),
   setup: optional("Runs once before the first backup, in place of what the service's entry point prepares.", script),
   unlock: optional('Removes locks after a disturbed run.', script),
   offline: optional("Whether `restore` fills the database's disk while its server is stopped.", flag),

@@ -1,9 +1,11 @@
 /** Recognises the service that backs a database up, and guesses the key `backup` of the block from its scripts and settings. */
 
 import { basename } from 'node:path';
+import type { Protocol } from '../../clients/protocol.ts';
 import type { Guesses } from '../../clients/recognition.ts';
 import { type AsWritten, formInBlock, withVariables } from './asWritten.ts';
 import { bucketServicesOf, databaseOf, FOR_A_REMOTE, namesHost, remoteOf } from './destinations.ts';
+import { filesProposalFor } from './filesProposal.ts';
 import { inlineScriptOf, SCHEDULES } from './inlineScript.ts';
 import { mountedText } from './mounted.ts';
 import type { Project } from './project.ts';
@@ -25,12 +27,45 @@ const LAST_SLEEP = /\bsleep ("[^"'\n]+"|\$\(\([^'\n]+\)\)|[\w${}:-]+)[ \t]*(?:#.
 const USER = /USER(NAME)?\b/i;
 const DATABASE = /(DB|DATABASE|DB_NAME)\b/i;
 
-/** How the published images make one backup, and the ending of its name. */
-const publishedImages: readonly (readonly [image: RegExp, run: string, ending: string])[] = [
-  [/postgres-backup-local/, '/backup.sh', '.sql.gz'],
-  [/docker-volume-backup/, 'backup', '.tar.gz'],
-  [/mysql-cron-backup/, '/backup.sh', '.sql.gz'],
-  [/postgres-backup-s3|mysql-backup-s3/, 'sh backup.sh', '.dump'],
+/** With these, a script keeps the application from writing while it runs. The kit's own uploads would not heed that. */
+const PAUSES =
+  /maintenance|artisan down|\b(docker|docker-compose|supervisorctl|systemctl|kubectl)\b.*\b(stop|pause|scale)\b|kill -STOP/i;
+/** The programs that dump each kind of database. */
+const dumpPrograms = new Map([
+  ['postgres', /\bpg_(dump|dumpall|basebackup)\b/],
+  ['mysql', /\b(mysqldump|mariadb-dump)\b/],
+  ['mongodb', /\bmongodump\b/],
+  ['redis', /\b(redis|valkey)-cli\b/],
+  ['s3', /\b(mc (mirror|cp)|rclone|aws s3)\b/],
+]);
+
+/** How a service makes one backup. */
+interface Run {
+  readonly run: string;
+  /** The script that does the work. For a published image, it only shows the names of what that leaves. */
+  readonly script: string;
+  /** That of the backups' names. */
+  readonly ending?: string;
+}
+
+/**
+ * Zammad's script waits until `bundle` finds the application's tables, which the test does not have, and then sleeps
+ * between its rounds.
+ */
+const zammad: Run = {
+  run: `BACKUP_ON_START=true bash -c 'bundle() { :; }; sleep() { exit 0; }; . /opt/zammad/contrib/docker/backup.sh'`,
+  script: `name=\${BACKUP_DIR:-/var/tmp/zammad}/$(date +%Y%m%d%H%M%S)_zammad
+    tar -czf \${name}_files.tar.gz /opt/zammad/storage
+    pg_dump | gzip >\${name}_db.psql.gz
+    find -mtime +$HOLD_DAYS`,
+};
+
+const publishedImages: readonly (readonly [image: RegExp, run: Run])[] = [
+  [/postgres-backup-local/, { run: '/backup.sh', script: '', ending: '.sql.gz' }],
+  [/docker-volume-backup/, { run: 'backup', script: '', ending: '.tar.gz' }],
+  [/mysql-cron-backup/, { run: '/backup.sh', script: '', ending: '.sql.gz' }],
+  [/postgres-backup-s3|mysql-backup-s3/, { run: 'sh backup.sh', script: '', ending: '.dump' }],
+  [/(^|\/)zammad\/zammad([:@]|$)/, zammad],
 ];
 
 /** While a command is edited, this stands for each dollar sign that Compose reads, and `$` for those of the shell. */
@@ -58,14 +93,16 @@ export function isBackupService(view: CachedServiceView): boolean {
   );
 }
 
-function saves(job: CachedServiceView, node: CachedServiceView): boolean {
+/** Whether a backup service seems to save a node. */
+export function saves(project: Project, job: CachedServiceView, node: CachedServiceView, protocol?: Protocol): boolean {
   const sources = node.service.volumes?.map(({ source }) => source) ?? [];
+  if (job.service.volumes?.some(({ source }) => source !== undefined && sources.includes(source))) return true;
+  // A job with the settings of the whole application names each of its stores, and yet dumps only some.
+  const { script } = runOf(project, job);
+  const dumped = [...dumpPrograms].flatMap(([name, program]) => (program.test(script) ? name : []));
+  if (SAVES.test(script) && dumped.length > 0 && !dumped.some((name) => name === protocol?.name)) return false;
   const texts = [...Object.values(job.variables), ...job.texts];
-  return (
-    node.name in (job.service.depends_on ?? {}) ||
-    job.service.volumes?.some(({ source }) => source !== undefined && sources.includes(source)) ||
-    texts.some((text) => namesHost(text ?? '', node))
-  );
+  return node.name in (job.service.depends_on ?? {}) || texts.some((text) => namesHost(text ?? '', node));
 }
 
 /** The scripts that a service mounts or is built with, by their paths in its container. */
@@ -122,7 +159,9 @@ function oneRoundOf(shell: string, path: string, code: string): string | undefin
  * The command that makes one backup, and the text of the script that does the work. The command only refers to that
  * script, which may spell out secrets that no pattern finds.
  */
-function runOf(project: Project, job: CachedServiceView): { readonly run: string; readonly script: string } {
+function runOf(project: Project, job: CachedServiceView): Run {
+  const [, published] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
+  if (published !== undefined) return published;
   const isJob = (text: string): boolean => SAVES.test(text) || ARCHIVES.test(text);
   const scripts = [...scriptsOf(project, job)].filter(
     ([path, text]) => isJob(text) && !/restore|verify/.test(basename(path)),
@@ -156,9 +195,13 @@ const forCompose = (command: string): string => command.replaceAll('$', '$$$$').
 
 function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWritten | undefined): Guesses {
   const { project, job } = site;
-  const [, published, ending] = publishedImages.find(([image]) => image.test(job.image)) ?? [];
-  const { run, script } = published ? { run: published, script: '' } : runOf(project, job);
-  const { list, restore } = restoringFor({ ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending });
+  const { run, script, ending } = runOf(project, job);
+  const whole = { ...site, script, ending: job.setting(['BACKUP_SUFFIX'])?.value ?? ending };
+  const files = filesProposalFor(whole);
+  const { list, restore: ofDatabase } = restoringFor(whole, files);
+  const { preparing = [], commands = [] } = files ?? {};
+  const restore = ofDatabase && [...preparing, withWrittenNames(ofDatabase, site, written), ...commands].join(' && ');
+  const isPaused = PAUSES.test(script.replace(/^\s*#.*/gm, ''));
   const days = keepDaysOf(job, script);
   const ofScript = /-mtime\s+"?\+"?\$\{?(\w+)/.exec(script)?.slice(1) ?? [];
   const namesDays = new RegExp(['DAYS', 'mtime', ...ofScript].join('|'), 'i');
@@ -173,10 +216,9 @@ function guessesFor(site: Omit<BackupSite, 'script' | 'ending'>, written: AsWrit
       run === '' ? `makes one backup, as the command of ${job.name} does` : 'makes one backup',
     ),
     list: guess(guessed(list), 'prints the id of each backup'),
-    restore: guess(
-      guessed(withWrittenNames(restore, site, written)),
-      'restores the backup $$SNAPSHOT after the disk was lost',
-    ),
+    restore: guess(guessed(restore), 'restores the backup $$SNAPSHOT after the disk was lost'),
+    ...(files && { files: [files.folders, "the job saves the application's files too, and restore brings them back"] }),
+    ...(files && isPaused && { notPromised: [{ uploading: 'the job pauses the application' }, 'its script seems to'] }),
     keep: [1, 'so many of the newest backups must always restore'],
     ...(keepDays !== undefined && { keepDays: [keepDays, 'older backups expire'] }),
   };
@@ -222,7 +264,7 @@ export function backupProposalFor(
     .map((name) => viewOf(project, name))
     .filter((view) => isBackupService(view) && !nodes.some(({ name }) => name === view.name));
   const [node, second] = nodes;
-  const job = node && !second ? candidates.find((each) => saves(each, node)) : undefined;
+  const job = node && !second ? candidates.find((each) => saves(project, each, node, protocol)) : undefined;
   const obstacle = job && obstacleTo(project, job);
   const why = second ? 'only the backup of a single node is tried' : 'it does not seem to save this store';
   const remarks = candidates.flatMap((each) => {

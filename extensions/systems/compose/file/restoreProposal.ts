@@ -6,6 +6,7 @@ import type { Protocol } from '../../clients/protocol.ts';
 import { loginFor } from './conventions.ts';
 import { databaseOf } from './destinations.ts';
 import type { Mount, Project } from './project.ts';
+import { commandsIn } from './scriptOutputs.ts';
 import type { CachedServiceView } from './view.ts';
 
 /** A backup service beside the node that it saves. */
@@ -32,7 +33,6 @@ const unpackers: Readonly<Record<string, string>> = {
 };
 
 const COMPRESSED = /\.(t?gz|zst|xz|bz2)$/;
-const ASSIGNMENT = /^\s*(?:export |local )?(\w+)=(?:"(.*)"|(\S+))\s*$/;
 
 /** An ending without its compression. */
 const formatOf = (ending: string): string => ending.replace('.tgz', '.tar').replace(COMPRESSED, '');
@@ -52,27 +52,14 @@ function endingsIn(script: string): readonly string[] {
   ];
 }
 
-/** The commands of a script, with the values that the script itself or the service has given to their variables. */
-function commandsIn({ script, job }: BackupSite): readonly string[] {
-  const values = new Map(Object.entries(job.variables));
-  const commands = script
-    .replace(/^\s*#.*/gm, '')
-    .replace(/([|\\])\s*\n/g, '$1 ')
-    .split(/&&|[;\n]/);
-  return commands.map((written) => {
-    const command = written.replace(/\$\{(\w+)\}|\$(\w+)/g, (all, braced, bare) => values.get(braced ?? bare) ?? all);
-    const [, name, quoted, bare] = ASSIGNMENT.exec(command) ?? [];
-    if (name !== undefined) values.set(name, quoted ?? bare ?? null);
-    return command;
-  });
-}
-
 /**
  * The command of a script that writes a compressed dump, if there is one. The same script often archives the
  * application's files too, into another folder and with another ending.
  */
-function dumpIn(site: BackupSite): string | undefined {
-  return commandsIn(site).find((each) => /dump(all)?\b.*\|.*>/.test(each) && COMPRESSED.test(endingsIn(each)[0] ?? ''));
+function dumpIn({ script, job }: BackupSite): string | undefined {
+  return commandsIn(script, job.variables).find(
+    (each) => /dump(all)?\b.*\|.*>/.test(each) && COMPRESSED.test(endingsIn(each)[0] ?? ''),
+  );
 }
 
 /** The command that prints a backup with one of these endings as plain text. */
@@ -135,8 +122,18 @@ function loginOf({ job, node, protocol }: BackupSite) {
   return { user, database: databaseOf(job) ?? database, password: passwordIn(job, password) };
 }
 
+/** The account in variables of the service such as DB_USER and DB_PASS. */
+function ownAccountOf({ variables }: CachedServiceView) {
+  return Object.entries(variables).flatMap(([name, user]) => {
+    const [, prefix] = /^(PG|\w*(?:DB|DATABASE|POSTGRES|POSTGRESQL)_)USER(?:NAME)?$/.exec(name) ?? [];
+    const secret = ['PASSWORD', 'PASS'].map((ending) => `${prefix}${ending}`).find((each) => variables[each]);
+    return prefix && user && secret ? { user, password: `"$${secret}"` } : [];
+  })[0];
+}
+
 function intoPostgres(site: BackupSite, unpack: string, ending: string): string {
-  const { user = 'postgres', password, database = 'postgres' } = loginOf(site);
+  const { database = 'postgres', ...ofNode } = loginOf(site);
+  const { user = 'postgres', password } = ofNode.password === undefined ? (ownAccountOf(site.job) ?? ofNode) : ofNode;
   const text = `${site.script} ${site.job.setting(['POSTGRES_EXTRA_OPTS'])?.value ?? ''}`;
   const isWhole =
     /\bpg_dumpall\b(?!.*(--globals|--roles| -g))/.test(text) || site.job.variables.POSTGRES_CLUSTER === 'TRUE';
@@ -192,17 +189,21 @@ export function withPgBackRest(program: string) {
   };
 }
 
-/** The commands for a shell. One that cannot be guessed is empty. */
-export function restoringFor(site: BackupSite): { readonly list: string; readonly restore: string } {
+/**
+ * The commands for a shell. One that cannot be guessed is empty.
+ * @param known a pattern of the shell for the backups, and the path of the dump, where the script has shown those.
+ */
+export function restoringFor(site: BackupSite, known?: { readonly backups: string; readonly dump: string }): { readonly list: string; readonly restore: string } {
   const { script, protocol } = site;
   const stanza = site.job.setting(['PGBACKREST_STANZA'])?.value ?? /--stanza[= ]"?([\w-]+)/.exec(script)?.[1] ?? 'main';
   if (/\bpgbackrest\b/.test(script)) return withPgBackRest(`pgbackrest --stanza=${stanza}`);
-  const endings = site.ending === undefined ? endingsIn(dumpIn(site) ?? script) : [site.ending];
+  const endings = site.ending === undefined ? endingsIn(known?.dump ?? dumpIn(site) ?? script) : [site.ending];
   const [ending = ''] = endings;
   const folder = folderOf(site);
   const isFolderDump = /\bmongodump\b/.test(script) && ending === '';
   const pattern = isFolderDump ? '-mindepth 1 -maxdepth 1 -type d' : `-type f ${namedWith(endings, script)}`;
-  const list = folder === undefined ? '' : `find ${shellWord(folder)} ${pattern} ! -name '.*'`;
+  const search = folder === undefined ? '' : `find ${shellWord(folder)} ${pattern} ! -name '.*'`;
+  const list = known === undefined ? search : `ls -d ${known.backups}`;
   const unpack = unpackerOf(endings);
   const shared = sharedMount(site);
   const isDump = /dump\b|dumpall\b/.test(script) || (script === '' && !ending.includes('.tar'));
