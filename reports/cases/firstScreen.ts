@@ -93,6 +93,7 @@ export function gapLines(report: CaseReport): readonly string[] {
     ([reason, alike]) => `${promisesText(alike)} (${reason})`,
   );
   const paragraphs = {
+    'no backup in the compose file covers': record.withoutBackup?.join('; ') ?? '',
     'timed once': hasStallTimedOnce(record)
       ? 'stalls of seconds, which another run can exceed if the store draws its timeouts or renews a lease'
       : '',

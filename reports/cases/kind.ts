@@ -112,6 +112,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly untestedParts?: readonly string[] | undefined;
   /** The services that are left out because their owner has declared them caches. */
   readonly caches?: readonly string[] | undefined;
+  /** The data that no backup in its owner's file covers. */
+  readonly withoutBackup?: readonly string[] | undefined;
   /** Whether it is a library, which reports call neither a node nor a cluster. */
   readonly isLibrary?: boolean | undefined;
   /** What the verdict rests on, such as an assumption about the system. Reports print these sentences as they are. */

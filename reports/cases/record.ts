@@ -63,6 +63,7 @@ export interface CaseRecord {
   readonly parts?: OpenCaseTarget['parts'];
   readonly untestedParts?: OpenCaseTarget['untestedParts'];
   readonly caches?: OpenCaseTarget['caches'];
+  readonly withoutBackup?: OpenCaseTarget['withoutBackup'];
   readonly changes?: Changes | undefined;
   readonly notes?: OpenCaseTarget['notes'];
   readonly faults?: OpenCaseTarget['faults'];
@@ -104,7 +105,7 @@ export function caseRecord<Case, Run, F extends CaseFailure>(
   const result = { ...structuredClone(totals), findings: described };
   const { usualLimits, pairs, isLibrary, isSimulated, systemName, parts, untestedParts, caches } = opened;
   const scope = { properties, notChecked, notSelected, notTried, usualLimits, isLibrary, systemName, notes, faults };
-  const ofParts = { parts, untestedParts, caches };
+  const ofParts = { parts, untestedParts, caches, withoutBackup: opened.withoutBackup };
   return { target, baseline, seed, version, source, ...scope, ...ofParts, pairs, isSimulated, histories, kit, result };
 }
 
@@ -187,6 +188,7 @@ export const caseRecordSchema = open<CaseRecord>({
   parts: optional(listOf(open<ListedPart>({ name: words, title: words }))),
   untestedParts: optional(texts),
   caches: optional(texts),
+  withoutBackup: optional(texts),
   changes: optional(changesSchema),
   notes: optional(texts),
   faults: optional(listOf(open<ListedFault>({ name: words, title: words, targets: optional(texts) }))),

@@ -38,6 +38,14 @@ test('a job that cannot tell the age of its backups is not accused, and its keep
   ]);
 });
 
+test('the first screen names the data that no backup covers', async () => {
+  const open = () => ({ ...service(), withoutBackup: ['the data of queue'] });
+  const { target, result, seed } = await inFakeTime(() => searchSystem(open, options));
+  const record = caseRecord(reporting, target, result, { target: 'system:job', seed });
+  const report = caseReport(reporting, record, { out: '', complete: true });
+  expect(gapLines(report)).toContain('No backup in the compose file covers: the data of queue.');
+});
+
 test('the first screen names a fault that was skipped', async () => {
   const open = () => ({ ...service(), without: { power: 'no loop devices' } });
   const { target, result } = await inFakeTime(() => searchSystem(open, options));

@@ -22,6 +22,7 @@ const common: Readonly<Record<keyof SystemDriver, MemberType>> = {
   systemName: 'string?',
   untestedParts: 'texts?',
   caches: 'texts?',
+  withoutBackup: 'texts?',
   serverVersion: 'string?',
   isFromFile: 'boolean?',
   isSimulated: 'boolean?',

@@ -52,6 +52,7 @@ export function joinedScope(parts: readonly NamedScope[], leftOut: readonly stri
     parts: named.length > 0 ? named : undefined,
     untestedParts: [...new Set([...leftOut, ...scopes.flatMap(({ untestedParts = [] }) => untestedParts)])],
     caches: [...new Set(scopes.flatMap(({ caches = [] }) => caches))],
+    withoutBackup: [...new Set(scopes.flatMap(({ withoutBackup = [] }) => withoutBackup))],
   };
 }
 

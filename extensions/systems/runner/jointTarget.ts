@@ -233,6 +233,10 @@ export class JointTarget implements SearchedSystem {
     return this.scope.caches;
   }
 
+  get withoutBackup() {
+    return this.scope.withoutBackup;
+  }
+
   get watched(): readonly string[] {
     return this.members.flatMap(({ name, target }) => target.watched.map((id) => idInPart(name, id)));
   }

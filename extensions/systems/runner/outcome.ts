@@ -237,7 +237,10 @@ export function beyond(
 /** What reports say of a plan: what it leaves out, the faults that a short run may, and the driver's notes. */
 export interface Scope
   extends Pick<Plan, 'notSelected' | 'notTried' | 'usualLimits' | 'pairs' | 'machineLimits'>,
-    Pick<OpenCaseTarget, 'systemName' | 'isLibrary' | 'notes' | 'parts' | 'untestedParts' | 'caches'> {
+    Pick<
+      OpenCaseTarget,
+      'systemName' | 'isLibrary' | 'notes' | 'parts' | 'untestedParts' | 'caches' | 'withoutBackup'
+    > {
   readonly notChecked: readonly UncheckedProperty[];
   readonly faults: readonly ListedFault[];
 }
@@ -262,6 +265,7 @@ export function scopeOf(kind: AnyKind, plan: Plan): Scope {
     // A simulation lists the misspelt members of its driver there, which are no parts of the user's setup.
     untestedParts: offered.isSimulated ? undefined : offered.untestedParts,
     caches: offered.caches,
+    withoutBackup: offered.withoutBackup,
     faults: offeredBy(offered, kind.faults ?? []).map(
       (fault): ListedFault => ({
         name: fault.name,

@@ -166,6 +166,10 @@ export abstract class PlannedTarget {
     return this.#prepared.scope.caches;
   }
 
+  get withoutBackup() {
+    return this.#prepared.scope.withoutBackup;
+  }
+
   get properties(): Plan['properties'] {
     return this.plan.properties;
   }

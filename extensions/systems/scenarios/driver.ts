@@ -25,6 +25,8 @@ export interface SystemDriver {
   readonly untestedParts?: readonly string[];
   /** The services that the run leaves out because the user has declared them caches. */
   readonly caches?: readonly string[];
+  /** The user's data that no backup covers. */
+  readonly withoutBackup?: readonly string[];
   /** The system's release, for the certificate. */
   readonly serverVersion?: string;
   /** How many systems may be open at once without `--jobs`. 1 when absent, which suits fixed ports. */

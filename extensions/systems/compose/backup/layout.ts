@@ -17,6 +17,7 @@ import { bucketServicesOf, FOR_A_REMOTE, redirectedTo, remoteOf } from '../file/
 import { statOf } from '../file/hostPaths.ts';
 import { type Mount, mapValues, type Project, type Service, without } from '../file/project.ts';
 import { errorOf } from '../file/read.ts';
+import { leftOutOf } from '../file/scope.ts';
 import { viewOf } from '../file/view.ts';
 
 /** The port of the gate at which the containers find the kit's bucket. */
@@ -49,6 +50,8 @@ export interface BackupLayout {
   readonly fileFolders: readonly string[];
   /** Whether a restore may replay a log that the database has written after the backup. */
   readonly mayReplayLog: boolean;
+  /** The data of the file that no backup covers. A run of the backup alone names it too. */
+  readonly withoutBackup: readonly string[];
 }
 
 /** Those of a node's folders that hold the data of its server, by the surest sign that any of them has. */
@@ -250,6 +253,7 @@ export function layoutOf(first: DeclaredCluster): BackupLayout | undefined {
     bucketServices,
     usesKitBucket,
     fileFolders,
+    withoutBackup: leftOutOf(first).withoutBackup ?? [],
     mayReplayLog: (isOffline && viewOf(project, node).says(ARCHIVES_LOG)) || /binlog/.test(backup.restore),
   };
 }

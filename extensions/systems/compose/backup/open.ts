@@ -88,6 +88,7 @@ function declarationsOf(blueprint: Blueprint, layout: BackupLayout) {
     without,
     machineLimits: Object.keys(without).filter((name) => Object.values(blueprint.obstacles).includes(without[name])),
     notPromised: Object.fromEntries(Object.entries(notPromised).filter(([name]) => ids.includes(name))),
+    withoutBackup: layout.withoutBackup,
     notes: notesOn(layout),
   };
 }

@@ -24,7 +24,8 @@ const job = (...volumes: Mount[]): Service => ({ image: 'postgres:18', command: 
 
 function coverageOf(services: Record<string, Service>, keys?: Partial<WrittenBackup>, caches: string[] = []) {
   const backup = keys && { backup: { service: 'backup', run: 'save', list: 'ls', restore: 'load', ...keys } };
-  return backupCoverageOf(projectOf(services), [{ client: 'postgres', nodes: ['db'], ...backup }], caches);
+  const project = projectOf(services);
+  return backupCoverageOf(project, project, [{ client: 'postgres', nodes: ['db'], ...backup }], caches);
 }
 
 const UPLOADS = 'the files in the volume uploads (/srv/uploads in web)';

@@ -39,25 +39,29 @@ function nameOf({ service, mount: { type, source = '', target } }: FileMount): s
 
 /**
  * A file without a backup service and without such files gets no list, since its table says that a lost disk needs a backup.
+ * @param allProfiles the same project with the services of all profiles, among which a backup service may be.
  * @param blocks those of the stores that are tested.
  * @param caches the services whose loss the user accepts.
  */
 export function backupCoverageOf(
   project: Project,
+  allProfiles: Project,
   blocks: readonly Block[],
   caches: readonly string[],
 ): BackupCoverage {
-  const views = Object.keys(project.services).map((name) => viewOf(project, name));
+  const viewsOf = (some: Project) => Object.keys(some.services).map((name) => viewOf(some, name));
   const tested = blocks.flatMap(({ backup }) => backup ?? []);
-  const jobs = views.filter((view) => isBackupService(view) || tested.some(({ service }) => service === view.name));
-  const stores = storesIn(project, views);
+  const jobs = viewsOf(allProfiles).filter(
+    (view) => isBackupService(view) || tested.some(({ service }) => service === view.name),
+  );
+  const stores = storesIn(project, viewsOf(project));
   const nodes = [...blocks.flatMap((block) => block.nodes), ...caches];
   const files = applicationFilesIn(project).filter(
-    ({ service }) => !nodes.includes(service.name) && !jobs.includes(service),
+    ({ service }) => !nodes.includes(service.name) && !jobs.some(({ name }) => name === service.name),
   );
   const unchecked = files.flatMap((file) => {
     const mounting = tested.flatMap((backup) =>
-      foldersWith(viewOf(project, backup.service), file.mount).map((folder) => ({ ...backup, folder })),
+      foldersWith(viewOf(allProfiles, backup.service), file.mount).map((folder) => ({ ...backup, folder })),
     );
     const isNamed = mounting.some(({ files: named = [], folder }) =>
       named.some((each) => isWithin(each, folder) || isWithin(folder, each)),
@@ -75,7 +79,7 @@ export function backupCoverageOf(
   const isSaved = (store: SeenStore): boolean =>
     blocks.some((block) => block.backup && store.nodes.some(({ name }) => block.nodes.includes(name))) ||
     store.nodes.some(
-      (node) => node.says(/archive_command/) || jobs.some((job) => saves(project, job, node, store.protocol)),
+      (node) => node.says(/archive_command/) || jobs.some((job) => saves(allProfiles, job, node, store.protocol)),
     );
   const ofStores = stores.filter((store) => needsBackup(store) && !isSaved(store));
   const ofFiles = files.filter(({ mount }) => jobs.every((job) => foldersWith(job, mount).length === 0));

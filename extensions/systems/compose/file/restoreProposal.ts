@@ -193,7 +193,10 @@ export function withPgBackRest(program: string) {
  * The commands for a shell. One that cannot be guessed is empty.
  * @param known a pattern of the shell for the backups, and the path of the dump, where the script has shown those.
  */
-export function restoringFor(site: BackupSite, known?: { readonly backups: string; readonly dump: string }): { readonly list: string; readonly restore: string } {
+export function restoringFor(
+  site: BackupSite,
+  known?: { readonly backups: string; readonly dump: string },
+): { readonly list: string; readonly restore: string } {
   const { script, protocol } = site;
   const stanza = site.job.setting(['PGBACKREST_STANZA'])?.value ?? /--stanza[= ]"?([\w-]+)/.exec(script)?.[1] ?? 'main';
   if (/\bpgbackrest\b/.test(script)) return withPgBackRest(`pgbackrest --stanza=${stanza}`);

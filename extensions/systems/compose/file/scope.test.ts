@@ -31,6 +31,14 @@ test('a backup and a second store that the block leaves out are named, and the a
   expect(partsWith({ backup, caches: ['cache'] })).toEqual([]);
 });
 
+test('the data that no backup covers is named', () => {
+  const web = { image: 'example/shop:1', volumes: [{ type: 'volume', source: 'uploads', target: '/srv' }] };
+  expect(leftOutOf(clusterOf({ db, web }, block)).withoutBackup).toEqual([
+    'the data of db',
+    'the files in the volume uploads (/srv in web)',
+  ]);
+});
+
 test('a store that only elects the leader of another is not named', () => {
   const patroni = { image: 'patroni', environment: { PATRONI_ETCD3_HOSTS: 'etcd:2379' } };
   const services = { a: patroni, b: patroni, etcd: { image: 'quay.io/coreos/etcd' } };

@@ -4,6 +4,7 @@ import { redact } from '../../../../adapters/secrets/redact.ts';
 import { listed } from '../../../../reports/outline/sentences.ts';
 import { protocolNamed } from '../../clients/protocols.ts';
 import type { SystemDriver } from '../../scenarios/driver.ts';
+import { backupCoverageOf } from './backupCoverage.ts';
 import { isBackupService } from './backupProposal.ts';
 import type { Block } from './block.ts';
 import { blockIn, type DeclaredCluster } from './cluster.ts';
@@ -41,8 +42,10 @@ function serves(project: Project, { protocol, nodes }: SeenStore, block: Block):
   return nodes.some((node) => isVoter?.(node) || awaited.has(node.name) || mayUse(node.name));
 }
 
-/** What the whole run leaves out: the backup services and the stores that the block does not name, and its caches. */
-export function leftOutOf({ files }: DeclaredCluster): Pick<SystemDriver, 'untestedParts' | 'caches'> {
+/** What the whole run leaves out: the backup services and the stores that the block does not name, its caches, and the data without a backup. */
+export function leftOutOf({
+  files,
+}: DeclaredCluster): Pick<SystemDriver, 'untestedParts' | 'caches' | 'withoutBackup'> {
   const { project, allProfiles = project } = files;
   const top = blockIn(files);
   const { caches = [] } = top;
@@ -59,8 +62,11 @@ export function leftOutOf({ files }: DeclaredCluster): Pick<SystemDriver, 'untes
     const how = protocol ? 'describe it' : 'the kit has no client for it; give it commands';
     return `the store ${listed(nodes.map(({ name }) => name))} (${how} under stores in x-tabletproof, or name it under caches)`;
   };
+  const { withoutBackup, unchecked } = backupCoverageOf(project, allProfiles, blocks, caches);
+  const ofBackups = backups.map(({ name }) => `the backup by ${name} (${forBackup})`);
   return {
-    untestedParts: [...backups.map(({ name }) => `the backup by ${name} (${forBackup})`), ...stores.map(lineOf)],
+    untestedParts: [...ofBackups, ...unchecked, ...stores.map(lineOf)],
+    ...(withoutBackup.length > 0 && { withoutBackup }),
     ...(caches.length > 0 && { caches }),
   };
 }

@@ -167,14 +167,16 @@ export function outputsOf(
   mounted: readonly string[],
 ): ScriptOutputs {
   const formats: string[] = [];
-  const stamped = script.replace(/\$\(mktemp -d[^()]*\)/g, TEMPORARY).replace(DATE, (_, words?: string, inTicks?: string) => {
-    formats.push(
-      wordsIn(words ?? inTicks ?? '')
-        .find((word) => word.startsWith('+'))
-        ?.slice(1) ?? '',
-    );
-    return `${OPEN}${formats.length - 1}${CLOSE}`;
-  });
+  const stamped = script
+    .replace(/\$\(mktemp -d[^()]*\)/g, TEMPORARY)
+    .replace(DATE, (_, words?: string, inTicks?: string) => {
+      formats.push(
+        wordsIn(words ?? inTicks ?? '')
+          .find((word) => word.startsWith('+'))
+          ?.slice(1) ?? '',
+      );
+      return `${OPEN}${formats.length - 1}${CLOSE}`;
+    });
   const outputs = new Outputs(mounted);
   for (const command of commandsIn(stamped, variables)) outputs.follow(wordsIn(command));
   return { dump: outputs.dump, copies: outputs.copies, formats };
