@@ -320,6 +320,10 @@ export const durations = {
     withoutQuorumMs: (settleMs: number) => Math.min(settleMs, 12_000),
     /** Stores commonly keep what a node misses for some seconds, or up to a size. */
     longMs: (settleMs: number) => Math.min(4 * settleMs, 20_000),
+    /** The round timeouts that programmers choose. */
+    commonTimeoutsMs: [1000, 2000, 5000, 10_000],
+    /** A cluster is left idle for a little longer than the longest of them. */
+    idleMs: 10_500,
     /** A slow store gets this long for the writes of a long outage, and for the old keys before it. */
     writingMs: (outageMs: number) => Math.min(60_000, 3 * outageMs),
     oldKeysMs: (outageMs: number) => outageMs / 2,

@@ -4,7 +4,8 @@ import type { Step } from './check.ts';
 import type { SystemDriver } from './driver.ts';
 import type { AnyKind, SystemScenario } from './kind.ts';
 import type { Repertoire } from './repertoire.ts';
-import { drawSchedule, Steering } from './schedule.ts';
+import { drawSchedule } from './schedule.ts';
+import { Steering } from './steering.ts';
 
 /** Of the seed of a scenario. */
 export const LARGEST_SEED = 2 ** 31 - 1;
@@ -19,6 +20,11 @@ const LAST_STEPS = 5;
 /** So many scenarios of a run are steered. They hold nearly all pairs, and a shard draws those of the others too. */
 const STEERED_SCENARIOS = 12;
 
+interface SteeredScenario {
+  readonly scenario: SystemScenario;
+  readonly hasNewPair: boolean;
+}
+
 /**
  * Random scenarios for one driver. A run takes seconds, so they are long from the first on, and shrinking drops steps
  * before it simplifies any. Fixed scenarios are short already, and fail more reliably than their parts.
@@ -28,6 +34,8 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
   readonly #isSimulated: boolean;
   readonly #repertoires: readonly [Repertoire<Step>, ...Repertoire<Step>[]];
   readonly #length: number;
+  /** The steered scenarios of the latest seed, as far as they have been drawn. */
+  #steered: { readonly seed: number; readonly steering: Steering; readonly drawn: SteeredScenario[] } | undefined;
 
   constructor(kind: AnyKind, driver: SystemDriver, length?: number) {
     super();
@@ -39,14 +47,8 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
 
   /** How many of them a run plays unless the user says so: up to the last that steering gives a new pair. */
   usualRuns(seed = 1): number {
-    const steering = new Steering();
-    let { runs } = this.#repertoires[0];
-    for (let nth = 0; nth < STEERED_SCENARIOS; nth += 1) {
-      const { size } = steering;
-      this.#draw(chanceFor(seed, 'cases', nth), steering);
-      if (steering.size > size) runs = Math.max(runs, nth + 1);
-    }
-    return runs;
+    const areNew = Array.from({ length: STEERED_SCENARIOS }, (_, nth) => this.#steeredAt(seed, nth).hasNewPair);
+    return Math.max(this.#repertoires[0].runs, areNew.lastIndexOf(true) + 1);
   }
 
   override generate(random: fc.Random): fc.Value<SystemScenario> {
@@ -55,10 +57,20 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
 
   /** The scenario with this place in a run, from 0. It depends on nothing else, so that each shard can draw its own. */
   nthOfRun(seed: number, nth: number): SystemScenario {
-    if (nth >= STEERED_SCENARIOS) return this.#draw(chanceFor(seed, 'cases', nth));
-    const steering = new Steering();
-    for (let earlier = 0; earlier < nth; earlier += 1) this.#draw(chanceFor(seed, 'cases', earlier), steering);
-    return this.#draw(chanceFor(seed, 'cases', nth), steering);
+    return nth < STEERED_SCENARIOS ? this.#steeredAt(seed, nth).scenario : this.#draw(chanceFor(seed, 'cases', nth));
+  }
+
+  /** It depends on all earlier ones, so those are drawn first. */
+  #steeredAt(seed: number, nth: number): SteeredScenario {
+    if (this.#steered?.seed !== seed) this.#steered = { seed, steering: new Steering(), drawn: [] };
+    const { steering, drawn } = this.#steered;
+    for (;;) {
+      const known = drawn[nth];
+      if (known !== undefined) return known;
+      const { size } = steering;
+      const scenario = this.#draw(chanceFor(seed, 'cases', drawn.length), steering);
+      drawn.push({ scenario, hasNewPair: steering.size > size });
+    }
   }
 
   #draw(random: fc.Random, steering?: Steering): SystemScenario {

@@ -12,6 +12,10 @@ interface Choice {
   readonly variant?: string;
   /** How often it is drawn among its equals, apart from the steering. */
   readonly weight: number;
+  /** Set for what histories do not record under this name. It is steered towards, but not counted. */
+  readonly isUncounted?: boolean;
+  /** Whether it makes no write, and so can be part of a silence. */
+  readonly isSilent?: boolean;
 }
 
 /** A use of the system, which can come just before a fault or under one. */
@@ -22,6 +26,8 @@ export interface Operation<S extends Step> extends Choice {
   readonly place?: 'first' | 'before' | 'under';
   /** Whether it is taken only while the background runs. */
   readonly needsBackground?: boolean;
+  /** Whether steering brings it once under each role of a fault, and not just under the fault. */
+  readonly isForEachRole?: boolean;
   /** Whether it can meet a fault; true when absent. */
   meets?(fault: ScheduledFault<S>): boolean;
   /** @param begun the steps that have begun the latest fault in force. */
@@ -39,9 +45,11 @@ export interface ScheduledFault<S extends Step> extends Choice {
   readonly name: string;
   /** Whether it stays in force after its steps, so that operations and other faults can run under it. */
   readonly lasts: boolean;
-  /** Set for a change that histories do not record as a fault. It is steered towards, but not counted. */
-  readonly isUncounted?: boolean;
+  /** Whether the background begins before it, if that is not running yet. */
+  readonly startsBackground?: boolean;
   readonly steps: fc.Arbitrary<FaultSteps<S>>;
+  /** What it hits, if steering is to bring it there. The usual steps may stray from that, and these are sure to hit it. */
+  readonly role?: { readonly name: string; readonly steps: fc.Arbitrary<FaultSteps<S>> };
 }
 
 /** An operation together with a fault in its midst, where one step or a fixed order of steps carries out both. */
@@ -70,6 +78,10 @@ export interface Repertoire<S extends Step> {
   readonly faults: readonly ScheduledFault<S>[];
   readonly interruptions: readonly Interruption<S>[];
   readonly background?: Background<S>;
+  /** The operation that shows whether the system keeps its promises under a fault. */
+  readonly probe?: Operation<S>;
+  /** The steps that leave the system idle for long. Faults then follow each other without any write between them. */
+  readonly silence?: { readonly longest: readonly S[]; readonly drawn: fc.Arbitrary<readonly S[]> };
   /** How many faults may be in force at once. */
   readonly mostAtOnce: number;
   /** Steps that stand before and after the schedule. Only what needs a new system comes before the opening. */
@@ -98,7 +110,7 @@ export function possiblePairs<S extends Step>(repertoire: Repertoire<S>): readon
   const ofFaults = faults
     .filter(({ isUncounted }) => !isUncounted)
     .flatMap((fault) => {
-      const names = partnersOf(fault, operations).flatMap(({ name }) => name ?? []);
+      const names = partnersOf(fault, operations).flatMap(({ name, isUncounted }) => (isUncounted ? [] : (name ?? [])));
       return [...names, ...(background?.operations ?? [])].map((name) => pairOf(name, fault.name));
     });
   return [...new Set([...ofFaults, ...interruptions.map(({ operation, fault }) => pairOf(operation, fault))])].sort();

@@ -4,7 +4,8 @@ import { testSeed } from '../../../adapters/testing/effort.ts';
 import { chanceFor } from '../../../engine/search/index.ts';
 import type { Step } from './check.ts';
 import { type Operation, pairOf, possiblePairs, type Repertoire, type ScheduledFault } from './repertoire.ts';
-import { drawSchedule, Steering } from './schedule.ts';
+import { drawSchedule } from './schedule.ts';
+import { Steering } from './steering.ts';
 
 const operation = (name: string, more: Partial<Operation<Step>> = {}): Operation<Step> => ({
   name,

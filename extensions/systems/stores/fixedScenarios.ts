@@ -1,5 +1,6 @@
 /** Puts the fixed scenarios of a store in order: those of its faults, of its checks, of its membership, and the grid. */
 
+import { durations } from '../../host/durations.ts';
 import { offeredBy } from '../scenarios/faultSelection.ts';
 import { boundGoals, budgetGoals, machineLossGoals } from './costScenarios.ts';
 import { asSharded } from './driver/design.ts';
@@ -16,13 +17,22 @@ import { gridGoals } from './grid.ts';
 import { longOutageGoals } from './longOutages.ts';
 import { withTableRows } from './tableRows.ts';
 
-/** Without any fault, a flaw shows soonest and plainest. A shutdown and a start of each node come next. */
-const ordinaryUse: StoreGoal = {
-  properties: ['DU-1', 'WQ-6'],
-  situation: situations.readBack,
-  isOptional: true,
-  scenarios: scenario('ordinary-use', 'ordinary use, without any fault', write, writers, write),
-};
+/**
+ * Without any fault, a flaw shows soonest and plainest. A shutdown and a start of each node come next. A single node
+ * also compacts beside the load, which in a cluster can take a minute and is left to random scenarios.
+ */
+function ordinaryUse(driver: Store): StoreGoal {
+  const compacts = driver.compact !== undefined && driver.nodes.length === 1;
+  const compaction: readonly StoreStep[] = compacts
+    ? [{ do: 'compact', ms: durations.outages.amidCompactionMs(driver.settleMs) }, write]
+    : [];
+  return {
+    properties: ['DU-1', 'WQ-6'],
+    situation: situations.readBack,
+    isOptional: true,
+    scenarios: scenario('ordinary-use', 'ordinary use, without any fault', write, writers, write, ...compaction),
+  };
+}
 
 function membershipGoals(driver: Store): readonly StoreGoal[] {
   if (driver.addNode === undefined || driver.removeNode === undefined) return [];
@@ -56,7 +66,7 @@ export function fixedScenarios(
   excusesLosses = false,
 ): readonly StoreGoal[] {
   const offered = offeredBy(driver, faultsFor(asSharded(driver) !== undefined));
-  const chosen = [ordinaryUse, ...inOrder(driver, offered, ofChecks)];
+  const chosen = [ordinaryUse(driver), ...inOrder(driver, offered, ofChecks)];
   const goals = withTableRows(chosen, [...new Set([crash, ...offered])], driver);
   if (driver.isSimulated && driver.budget === undefined && !excusesLosses) return goals.map(unmeasured);
   return [...goals, ...boundGoals(goals, driver)];

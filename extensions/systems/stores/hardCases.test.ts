@@ -197,6 +197,11 @@ describe('richer data', { tags: 'long' }, () => {
       { effect: 'loses its newest writes', fault: 'partition', role: 'one node', afterWrites: 1500 },
     ],
     [
+      'a node is frozen for long',
+      { layout: 'leaderless', callMs: 1000 },
+      { effect: 'refuses writes', fault: 'freeze', role: 'one node', afterMs: 15_000 },
+    ],
+    [
       'a node is down for long',
       { layout: 'sharded' },
       { effect: 'loses its oldest writes', role: 'one node', afterMs: 15_000 },

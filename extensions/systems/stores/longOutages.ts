@@ -57,7 +57,9 @@ function outagesUnder({ name, reach, actions: [action] }: Fault, driver: Store):
   const [first = 'follower1', second] = isLeaderless(driver) ? rolesOf(driver).toReversed() : followersOf(driver);
   // Beside a node that hangs, a stall counts only if it comes again with another node.
   const needsSecond = name !== 'crash' && replicated !== undefined && replicated.fixedLeader === undefined;
-  const again = needsSecond && second !== undefined ? [heal, writers, hit(second), ...fewerWrites] : [];
+  const [outlast] = fewerWrites;
+  const again =
+    needsSecond && second !== undefined ? [heal, writers, hit(second), { ...outlast, afterStall: true }, write] : [];
   const isMeasured = !isLeaderless(driver) && name !== 'crash';
   const ending = isMeasured ? [awaitAnswer, write, findWorstLoss] : [write];
   const one = [oldKeys, hit(first), { do: 'outlast' } as const, ...ending, ...again];

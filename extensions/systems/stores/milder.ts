@@ -9,7 +9,7 @@ import { faultIn } from './faults/steps.ts';
 import type { StoreStep } from './goals/step.ts';
 
 /** The steps that only use a store. */
-const calm = new Set(['write', 'read', 'startWriters', 'writeOldKeys', 'startTransactions', 'wait', 'heal']);
+const calm = new Set(['write', 'read', 'startWriters', 'writeOldKeys', 'startTransactions', 'compact', 'wait', 'heal']);
 /** The steps that do something to the disks or the members of a store, although they belong to no fault. */
 const upheavals = new Set(['replace', 'lose', 'addNode', 'removeNode', 'runProcedure']);
 

@@ -65,6 +65,7 @@ export class StoreSession implements Session<StoreStep> {
   begin(): Promise<void> {
     if (this.#placement) this.#placement.cluster.staysIdle = false;
     this.#cluster.nodes.lastStarted = [];
+    this.#cluster.liveness.hasStalled = false;
     this.#steps = [];
     return this.#cluster.roles.assign();
   }
@@ -104,6 +105,7 @@ export class StoreSession implements Session<StoreStep> {
       case 'findWorstLoss':
         return this.#measuring.findWorstLoss(this.#steps, (each) => this.#take(each));
       case 'outlast':
+        if (step.afterStall && !cluster.liveness.hasStalled) return;
         return cluster.outlast(step.writes ?? LONG_OUTAGE_WRITES);
       case 'writeOldKeys':
         return cluster.writeOldKeys();

@@ -52,7 +52,10 @@ const ownCases: Cases<OwnStep, 'do'> = {
   ],
   outlast: [
     'Lets the load make many writes or run for a minute, and the faults last for at least `outageMs`.',
-    { writes: optional('20,000 when absent.', between(0, 200_000)) },
+    {
+      writes: optional('20,000 when absent.', between(0, 200_000)),
+      afterStall: optional('Does nothing unless a write or read of this scenario has been awaited in vain.', flag),
+    },
   ],
   awaitCopy: [
     'Waits until a node receives a full copy or has caught up, or for `ms` if the driver cannot tell.',
@@ -128,7 +131,6 @@ export const stepSchema: SchemaOf<StoreStep> = unionOf('do', [
 const words = {
   startWriters: 'start concurrent writers',
   heal: 'end all faults, and check',
-  outlast: 'write much, and let much time pass',
   awaitAnswer: 'wait until the store has answered the fault',
   findWorstLoss: 'end the fault, and repeat it if that may lose more',
   writeOldKeys: 'write thousands of keys',
@@ -152,6 +154,8 @@ export function describeStep(step: StoreStep, nameOf = wordsFor): string {
     case 'write':
       if (step.count !== undefined) return `write ${step.count} times`;
       return step.patient ? 'write, and wait for the answer' : 'write';
+    case 'outlast':
+      return `write much, and let much time pass${step.afterStall ? ', if the store has stalled before' : ''}`;
     case 'read':
       return step.patient ? 'read once a stale node answers' : 'read';
     case 'wait':

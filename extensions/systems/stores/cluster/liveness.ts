@@ -23,6 +23,8 @@ const WRITES_PER_NODE = 6;
 /** The waits on one open system. */
 export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
   private readonly roles: Roles;
+  /** Whether a write or a read that was due under a fault has not come in this scenario. */
+  hasStalled = false;
 
   constructor(driver: Driver, run: Run, client: StoreClient, roles: Roles) {
     super(driver, run, client);
@@ -45,7 +47,16 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       await this.#askForLeaderIfStuck(spentMs);
       return writes(ms);
     };
-    return run.waitFor('write', this.patient(tries), this.deadlineMs);
+    return this.#awaitUnderFault('write', tries);
+  }
+
+  async #awaitUnderFault(
+    what: 'write' | 'read',
+    tries: (ms: number, spentMs: number) => Promise<boolean>,
+  ): Promise<boolean> {
+    const hasCome = await this.run.waitFor(what, this.patient(tries), this.deadlineMs);
+    this.hasStalled ||= !hasCome;
+    return hasCome;
   }
 
   /** Writes batches for up to `ms`, until all ids of one are acknowledged. Refused ones may be just those of one node. */
@@ -77,7 +88,7 @@ export class Liveness<Driver extends Store = Store> extends Waits<Driver> {
       await this.#askForLeaderIfStuck(spentMs);
       return client.data.ids.copy().called > since || client.read(ms);
     };
-    if (!(await run.waitFor('read', this.patient(tries), this.deadlineMs)) || !client.values.isOffered) return;
+    if (!(await this.#awaitUnderFault('read', tries)) || !client.values.isOffered) return;
     // A listing may come from other nodes than the bytes do. Beside a node that hangs, an unanswered call proves nothing.
     const canJudge = this.outages.links.length + this.outages.nodes('frozen').length === 0;
     if (canJudge) await run.waitFor('values', this.patient(client.values.fetchingSome()), this.deadlineMs);

@@ -15,19 +15,28 @@ import { type Outage, Outages } from '../state/outages.ts';
 
 const asNode = answerOf('addNode', words);
 
-/** A node need not start under these faults. Their ends restart it. */
-const DISK_FAULTS = ['disk-full', 'disk-error'];
+/** What a cluster must know of a fault. */
+export interface EndedFault {
+  readonly name: string;
+  /** Whether a node need not start under it. Its end must then restart the node. */
+  readonly mayPreventStart?: boolean;
+  /** Ends it wherever it is in force. */
+  end?(nodes: Nodes): Promise<void>;
+}
 
 /** What faults are built from. Each method leaves alone the nodes to which it does not apply. */
 export class Nodes {
   readonly driver: Store;
   readonly run: Run;
+  private readonly faults: readonly EndedFault[];
   readonly outages: Outages;
   readonly membership: Membership;
   /** Those that were started last, and so may be catching up. */
   lastStarted: readonly string[] = [];
 
-  constructor(driver: Store, run: Run) {
+  /** @param faults all of them, in the order of their list. */
+  constructor(driver: Store, run: Run, faults: readonly EndedFault[]) {
+    this.faults = faults;
     this.driver = driver;
     this.run = run;
     this.outages = run.view(Outages);
@@ -64,6 +73,11 @@ export class Nodes {
     return this.#end((each) => each.effect === effect && among.includes(each.node), text);
   }
 
+  /** Ends the faults in the reverse order of their list, so that `crash` starts the nodes which the others have left stopped. */
+  async endFaults(except?: string): Promise<void> {
+    for (const fault of this.faults.toReversed()) if (fault.name !== except) await fault.end?.(this);
+  }
+
   /** Records what a driver's method has returned as proof that a fault took effect, if that is a sentence or a doubt. */
   proves(fault: string, nodes: readonly string[], text: unknown): void {
     if (typeof text === 'string' && text !== '') this.run.observe('proof', { fault, nodes, text });
@@ -86,7 +100,7 @@ export class Nodes {
     if (starting.length > 0) this.lastStarted = starting;
     const { run, driver, outages } = this;
     const startOne = (node: string): Promise<unknown> =>
-      DISK_FAULTS.some((fault) => outages.under(fault).includes(node))
+      this.faults.some(({ name, mayPreventStart }) => mayPreventStart && outages.under(name).includes(node))
         ? run.attempt({ method: 'start', node }, () => driver.start(node), durations.calls.usualMs(run.settleMs))
         : run.call({ method: 'start', node }, () => driver.start(node));
     await Promise.all(starting.map(startOne));

@@ -7,7 +7,8 @@ import { durations } from '../../../host/durations.ts';
 import { DriverError, type Run, Stopped } from '../../history/run.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import { isBalanced, type Layout, LOSS } from '../state/layout.ts';
-import { Cluster, type EndedFault } from './cluster.ts';
+import { Cluster } from './cluster.ts';
+import type { EndedFault } from './nodes.ts';
 import { PlacementLiveness } from './placementLiveness.ts';
 
 /** How many writes the load makes before a fault or in a step, unless that takes too long. */
@@ -75,7 +76,7 @@ export class PlacementCluster extends Cluster<Sharded, PlacementLiveness> {
   /** Ends all faults, and starts the nodes that are down. */
   async start(): Promise<void> {
     const { nodes, lost, layout } = this;
-    await this.endFaults('crash');
+    await nodes.endFaults('crash');
     if (!layout.isUnreliable && !nodes.outages.isFaultless) await this.liveness.poll();
     if (lost !== undefined) await nodes.replace(lost);
     await nodes.start(nodes.outages.nodes('stopped')).catch(async (error: unknown) => {

@@ -9,7 +9,7 @@ import { MethodFailure, type Run } from '../../history/run.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { rolesOf } from '../goals/shorthands.ts';
-import { type NodeRef, wordsFor } from '../goals/step.ts';
+import { movingRoles, type NodeRef, wordsFor } from '../goals/step.ts';
 import { isLeaderless } from '../state/quorum.ts';
 import type { Nodes } from './nodes.ts';
 
@@ -49,12 +49,20 @@ export class Roles {
     return node === undefined ? wordsFor(ref) : `${node}${leads ? ' (leader)' : ''}`;
   }
 
-  /** @param electionMs how long to wait for a `newLeader`. */
+  /** @param electionMs how long to wait for a leader, if a role depends on who that is. */
   async named(refs: readonly NodeRef[], electionMs: number): Promise<readonly string[]> {
-    const newLeader = refs.includes('newLeader') ? await this.#runningLeader(electionMs) : undefined;
-    const moving: Readonly<Record<NodeRef, string | undefined>> = { newLeader, lastStarted: this.nodes.lastStarted[0] };
+    const { members, lastStarted } = this.nodes;
+    const needsLeader = refs.some((ref) => movingRoles.has(ref) && ref !== 'lastStarted');
+    const newLeader = needsLeader ? await this.#runningLeader(electionMs) : undefined;
+    const newFollowers = members.filter((node) => node !== (newLeader ?? this.#names.get('leader')));
+    const moving: Readonly<Record<NodeRef, string | readonly string[] | undefined>> = {
+      newLeader,
+      newFollower: newFollowers[0],
+      newFollowers,
+      lastStarted: lastStarted[0],
+    };
     const named = new Set(refs.flatMap((ref) => this.#names.get(ref) ?? moving[ref] ?? []));
-    return [...named].filter((node) => this.nodes.members.includes(node));
+    return [...named].filter((node) => members.includes(node));
   }
 
   /** The node that leads now, if the driver names one within `ms`. */

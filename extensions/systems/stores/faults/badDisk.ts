@@ -123,6 +123,7 @@ export const diskError: Fault = {
   ...onlySimulated,
   obstacle: ({ notPromised }) => notPromised?.[CRASH_POINTS] && `not promised: ${notPromised[CRASH_POINTS]}`,
   conflicts: ['disk-error'],
+  mayPreventStart: true,
   actions: [failing, endingAction('repair-disk', 'disk-error', 'the disk errors, with a restart', repair)],
   end: endErrors,
   goals: (driver) =>

@@ -163,6 +163,7 @@ export const diskFull: Fault = {
   reach: 'all',
   needs: ['fillDisk'],
   conflicts: [name],
+  mayPreventStart: true,
   supply,
   actions: [
     {

@@ -8,8 +8,8 @@ import type * as fc from 'fast-check';
 import type { AnyMembers, Members } from '../../../../model/util/schema.ts';
 import type { Equipment, Machine } from '../../../host/machine.ts';
 import type { NamedFault } from '../../scenarios/faultSelection.ts';
-import type { Cluster, EndedFault } from '../cluster/cluster.ts';
-import type { Nodes } from '../cluster/nodes.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { EndedFault, Nodes } from '../cluster/nodes.ts';
 import type { MachineFaults, Store } from '../driver/store.ts';
 import type { StoreGoal } from '../goals/shorthands.ts';
 import type { FaultStep } from '../goals/step.ts';
@@ -42,6 +42,8 @@ export interface Action<Parameters extends object = object> {
     readonly schema: Members<Parameters> & AnyMembers;
     readonly arbitrary: fc.Arbitrary<Parameters>;
   };
+  /** Whether random scenarios take it on this store; true when absent. */
+  suits?(driver: Store): boolean;
   describe(nodes: string, parameters: Parameters): string;
   apply(step: FaultStep & Parameters, cluster: Cluster): Promise<void>;
 }

@@ -1,14 +1,17 @@
 /**
  * Defines the fault `rolling-restart`, which shuts nodes down gracefully and starts them again one after the other, as
- * in an upgrade, and its fixed scenarios.
+ * in an upgrade, and its fixed scenarios. Random scenarios also leave a node shut down while other steps follow.
  */
 
 import * as fc from 'fast-check';
 import { flag, optional } from '../../../../model/util/schema.ts';
+import { durations } from '../../../host/durations.ts';
+import { allowanceFor } from '../driver/budget.ts';
 import { replicationOf } from '../driver/design.ts';
 import type { Store } from '../driver/store.ts';
 import { stepsOf, survives } from '../goals/goals.ts';
 import { rolesOf, type StoreGoal, write, writers } from '../goals/shorthands.ts';
+import { crash } from './crash.ts';
 import type { Action, Cluster, Fault, FaultStep } from './fault.ts';
 
 const name = 'rolling-restart';
@@ -41,6 +44,39 @@ const action: Action<Pace> = {
   },
   describe: (nodes, { patient }) => `shut down${patient ? ', write,' : ''} and start in turn: ${nodes}`,
   apply,
+};
+
+/** A server may be unable to shut down beside another fault. It is then killed, as a service manager would do. */
+async function shutDown(step: FaultStep, { nodes }: Cluster): Promise<void> {
+  const { run, driver } = nodes;
+  for (const node of nodes.running(step.nodes)) {
+    const request = { method: 'stopGracefully', node };
+    const proof = await run.attempt(
+      request,
+      () => driver.stopGracefully?.(node),
+      durations.calls.usualMs(run.settleMs),
+    );
+    await nodes.stop([node], name, 'shut down');
+    nodes.proves(name, [node], proof);
+  }
+}
+
+/** A store may promise more for a shutdown than for a crash, but only on a cluster at rest. */
+function promisesNoMoreThanForCrash({ budget, settleMs }: Store): boolean {
+  const [own, ofCrash] = [allowanceFor(budget, name), allowanceFor(budget, crash.name)];
+  return (own.lostMs ?? 0) >= (ofCrash.lostMs ?? 0) && (own.stalledMs ?? settleMs) >= (ofCrash.stalledMs ?? settleMs);
+}
+
+const shuttingDown: Action = {
+  name: 'shut-down',
+  description: 'Shuts down those of the nodes that run, beside any other fault. They stay stopped.',
+  weight: 1,
+  hits: 'one',
+  endedBy: 'start',
+  // Nothing can happen to a single node while it is down.
+  suits: (driver) => driver.nodes.length > 1 && promisesNoMoreThanForCrash(driver),
+  describe: (nodes) => `shut down ${nodes}`,
+  apply: shutDown,
 };
 
 const patiently = stepsOf<Pace>(name, { patient: true });
@@ -78,6 +114,6 @@ export const rollingRestart: Fault = {
         (await machine.member(node).processes.terminate(node, settleMs)) ? `${node} ended on request` : undefined,
     }),
   },
-  actions: [action],
+  actions: [action, shuttingDown],
   goals,
 };

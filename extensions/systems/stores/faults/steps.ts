@@ -73,8 +73,8 @@ export function randomStep(
 }
 
 /** The actions that random scenarios mix. */
-export function mixedActions(offered: readonly Fault[]): readonly Action[] {
+export function mixedActions(offered: readonly Fault[], driver: Store): readonly Action[] {
   return offered.flatMap(({ actions, aloneAtRandom }) =>
-    aloneAtRandom ? [] : actions.filter((each) => !each.isCrashLoop),
+    aloneAtRandom ? [] : actions.filter((each) => !each.isCrashLoop && each.suits?.(driver) !== false),
   );
 }

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import type { FaultSteps, ScheduledFault } from '../../scenarios/repertoire.ts';
-import { groupOf, type Target } from '../checks/hits.ts';
+import { groupOf, type Target, targetsIn } from '../checks/hits.ts';
 import { asSharded, replicationOf } from '../driver/design.ts';
 import type { Sharded } from '../driver/sharded.ts';
 import type { Store } from '../driver/store.ts';
@@ -18,24 +18,32 @@ interface Aim {
   readonly target: Target;
   readonly variant: string;
   readonly nodes: fc.Arbitrary<NodeRef[]>;
+  /** Nodes that are the target even after an election. A majority spares the leader, which may then go on alone. */
+  readonly sure: fc.Arbitrary<NodeRef[]>;
 }
 
 /** Each follower is an aim of its own where roles never move, since a store or its client may then prefer one. */
 export function aimsAt(driver: Store, size: number): readonly Aim[] {
   const roles = [...rolesOf({ nodes: { length: size } })];
+  const hasElections = replicationOf(driver).leader !== undefined;
   const aim = (target: Target, among: NodeRef[], least: number, most = least, variant: string = target): Aim => ({
     target,
     variant,
     nodes: fc.shuffledSubarray(among, { minLength: least, maxLength: most }),
+    sure: fc.shuffledSubarray(among, { minLength: least, maxLength: least }),
   });
   const majority = Math.floor(size / 2) + 1;
-  const groups = [...new Set([majority, size])].map((count) => aim(groupOf(count, size) ?? 'all', roles, count));
   const minority = Math.max(1, size - majority);
   const followers = roles.slice(0, -1);
+  const most = {
+    ...aim('majority', roles, majority),
+    sure: fc.constant<NodeRef[]>(hasElections ? ['newFollowers'] : followers),
+  };
+  const groups = [...(groupOf(majority, size) === 'majority' ? [most] : []), aim('all', roles, size)];
   if (size === 1) return groups;
   if (isLeaderless(driver)) return [aim('node', roles, 1, minority), ...groups];
-  if (replicationOf(driver).leader)
-    return [aim('follower', followers, 1, minority), aim('leader', ['newLeader'], 1), ...groups];
+  const follower = { ...aim('follower', followers, 1, minority), sure: fc.constant<NodeRef[]>(['newFollower']) };
+  if (hasElections) return [follower, aim('leader', ['newLeader'], 1), ...groups];
   return [...followers.map((each) => aim('follower', [each], 1, 1, each)), aim('leader', ['leader'], 1), ...groups];
 }
 
@@ -44,29 +52,63 @@ export function needsRest(driver: Store): boolean {
   return isDynamic(driver) && replicationOf(driver).restoreQuorum === undefined;
 }
 
-function endOf(step: FaultStep, { endedBy, ending }: Action, roles: readonly NodeRef[]): fc.Arbitrary<StoreStep[]> {
-  if (endedBy === undefined) return fc.constant([]);
+/** The step that ends the fault of a step, if that lasts. */
+export function endOf(step: FaultStep, { endedBy }: Action, size: number): FaultStep[] {
+  const roles = rolesOf({ nodes: { length: size } });
   // By now, a role that moves may name another node.
   const nodes = step.nodes.every((ref) => roles.includes(ref)) ? step.nodes : roles;
-  return (ending ?? fc.constant({})).map((parameters) => [{ do: endedBy, nodes, ...parameters }]);
+  return endedBy === undefined ? [] : [{ do: endedBy, nodes }];
 }
 
-function ofAction(fault: Fault, action: Action, driver: Store, size: number): readonly ScheduledFault<StoreStep>[] {
-  const roles = rolesOf({ nodes: { length: size } });
+/** @param isSteered whether this is the action by which steering brings the fault to each role. */
+function ofAction(
+  fault: Fault,
+  action: Action,
+  isSteered: boolean,
+  driver: Store,
+  size: number,
+): readonly ScheduledFault<StoreStep>[] {
+  const lasts = action.endedBy !== undefined;
   const isWithinReach = (target: Target): boolean =>
     size === 1 || action.hits === 'any' || (target !== 'all' && (action.hits === 'some' || target !== 'majority'));
   const aims = aimsAt(driver, size).filter(({ target }) => isWithinReach(target));
-  return aims.map(({ target, variant, nodes: aim }) => {
+  const roles = targetsIn(
+    { ...fault, reach: size === 1 ? 'all' : (fault.reach ?? 'minority') },
+    size,
+    !isLeaderless(driver),
+  );
+  const episode = (step: FaultStep, ending: object = {}): FaultSteps<StoreStep> => ({
+    begin: [step],
+    end: needsRest(driver) ? [heal] : endOf(step, action, size).map((end) => ({ ...end, ...ending })),
+  });
+  return aims.map(({ target, variant, nodes: aim, sure }) => {
     // The node that has just been started may still be recovering or catching up.
     const isSingle = target !== 'majority' && target !== 'all';
     const nodes = isSingle ? fc.oneof({ weight: 3, arbitrary: aim }, fc.constant<NodeRef[]>(['lastStarted'])) : aim;
-    const steps = randomStep(aimed(action, driver), nodes, size).chain((step) => {
-      const ends = needsRest(driver) ? fc.constant([heal]) : endOf(step, action, roles);
-      return ends.map((end): FaultSteps<StoreStep> => ({ begin: [step], end }));
-    });
-    const lasts = action.endedBy !== undefined;
-    return { name: fault.name, variant, weight: action.weight / aims.length, lasts, steps };
+    const steps = fc
+      .tuple(randomStep(aimed(action, driver), nodes, size), action.ending ?? fc.constant({}))
+      .map(([step, ending]) => episode(step, ending));
+    // Parameters can make a lasting fault partial, as a bridge does a partition.
+    const whole = lasts ? sure.map((hit) => ({ do: action.name, nodes: hit })) : randomStep(action, sure, size);
+    const role = isSteered && roles.includes(target) && { name: variant, steps: whole.map((step) => episode(step)) };
+    const isSilent = lasts && role !== false && !needsRest(driver);
+    return {
+      name: fault.name,
+      variant,
+      weight: action.weight / aims.length,
+      lasts,
+      isSilent,
+      steps,
+      ...(role && { role }),
+    };
   });
+}
+
+/** An action that lasts is the one to steer, since only under that can the store be tried. */
+function ofFault(fault: Fault, driver: Store, size: number): readonly ScheduledFault<StoreStep>[] {
+  const actions = mixedActions([fault], driver).filter(({ weight }) => weight > 0);
+  const steered = actions.find(({ endedBy }) => endedBy !== undefined) ?? actions[0];
+  return actions.flatMap((action) => ofAction(fault, action, action === steered, driver, size));
 }
 
 function change(name: string, steps: fc.Arbitrary<StoreStep[]>): ScheduledFault<StoreStep> {
@@ -109,7 +151,7 @@ export function scheduledFaults(
 ): readonly ScheduledFault<StoreStep>[] {
   const sharded = asSharded(driver);
   return [
-    ...offered.flatMap((fault) => mixedActions([fault]).flatMap((action) => ofAction(fault, action, driver, size))),
+    ...offered.flatMap((fault) => ofFault(fault, driver, size)),
     ...membershipChanges(driver),
     ...(sharded ? ofPlacement(sharded) : []),
   ].filter(({ weight }) => weight > 0);

@@ -108,6 +108,25 @@ test('a loss without any fault ends the search before any fault, unless the user
   expect((await run(open, { runs: 0 })).totals?.faults).not.toEqual([]);
 });
 
+test('a compaction that drops the writes beside it shows before any fault', async () => {
+  const open = (): Store => {
+    const sound = storeWith(() => false);
+    let isCompacting = false;
+    return {
+      ...sound,
+      write: (id) => (isCompacting ? pause(20).then(() => 'ok') : sound.write(id)),
+      async compact() {
+        isCompacting = true;
+        await pause(400);
+        isCompacting = false;
+      },
+    };
+  };
+  const result = await run(open);
+  expect(violationsIn(result)).toMatchObject([{ failure: { property: 'DU-1', harshness: 0 } }]);
+  expect(result.totals?.faults).toEqual([]);
+});
+
 test('the scenario at a place of a run is the same whichever others were drawn, as in a shard', () => {
   const scenarios = () => new SystemScenarios(validated(memoryCluster()).kind, memoryCluster());
   const whole = scenarios();

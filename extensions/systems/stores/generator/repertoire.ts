@@ -18,8 +18,8 @@ import { rolesOf } from '../goals/shorthands.ts';
 import type { NodeRef, StoreStep } from '../goals/step.ts';
 import { interruptedProcedures, wholeProcedures } from '../procedures/scenarios.ts';
 import { aimsAt, needsRest, scheduledFaults } from './faults.ts';
-import { loadOf, operationsOf } from './operations.ts';
-import { turbulence } from './turbulence.ts';
+import { loadOf, operationsOf, silenceOf, writing } from './operations.ts';
+import { racingFaults } from './races.ts';
 
 type StoreRepertoire = Repertoire<StoreStep>;
 
@@ -28,7 +28,7 @@ type StoreRepertoire = Repertoire<StoreStep>;
  * placement tend to start slowly, and a single node has few pairs.
  */
 const EXTENT = {
-  cluster: { length: 40, runs: 5 },
+  cluster: { length: 44, runs: 5 },
   single: { length: 30, runs: 3 },
   placement: { length: 30, runs: 3 },
   simulated: { length: 12, runs: 30 },
@@ -37,8 +37,8 @@ const EXTENT = {
 /** Beyond so many faults at once, hardly any store still serves, and a scenario would only wait. */
 const MOST_AT_ONCE = 3;
 
-/** The shares of the scenarios that are searches of crash states where the user asks for those, or turbulence. */
-const PERCENT = { crashStates: 60, turbulent: 25 };
+/** The share of the scenarios that are searches of crash states, where the user asks for those. */
+const CRASH_STATES_PERCENT = 60;
 
 function extentOf(driver: Store): Pick<StoreRepertoire, 'length' | 'runs'> {
   if (driver.isSimulated) return EXTENT.simulated;
@@ -76,15 +76,13 @@ function upTo(most: number, actions: readonly Action[], aim: fc.Arbitrary<NodeRe
  */
 function simulatedParts(driver: Store, offered: readonly Fault[], size: number): Partial<StoreRepertoire> {
   const roles = [...rolesOf({ nodes: { length: size } })];
-  const actions = mixedActions(offered).map((action) => aimed(action, driver));
+  const actions = mixedActions(offered, driver).map((action) => aimed(action, driver));
   const aim = fc.oneof(fc.constant(roles), fc.shuffledSubarray(roles, { minLength: 1 }));
   const lasting = actions.filter(({ isBackground }) => isBackground);
-  const down = actions.filter(({ endedBy }) => endedBy === 'start');
-  const steps = (length: number) => turbulence(driver, offered, length);
+  const down = actions.filter(({ endedBy, hits }) => endedBy === 'start' && hits === 'any');
   return {
     opening: fc.oneof(fc.constant([]), upTo(2, lasting, aim, size)),
     closing: upTo(1, down, fc.constant(roles.toReversed()), size),
-    ...(!needsRest(driver) && size === driver.nodes.length && { searches: { percent: PERCENT.turbulent, steps } }),
   };
 }
 
@@ -96,7 +94,7 @@ function realParts(driver: Store, offered: readonly Fault[]): Partial<StoreReper
     ...(last.length > 0 && {
       closing: fc.oneof({ weight: 3, arbitrary: fc.constant([]) }, fc.tuple(fc.oneof(...last))),
     }),
-    ...(lone.length > 0 && { searches: { percent: PERCENT.crashStates, steps: () => fc.tuple(fc.oneof(...lone)) } }),
+    ...(lone.length > 0 && { searches: { percent: CRASH_STATES_PERCENT, steps: () => fc.tuple(fc.oneof(...lone)) } }),
   };
 }
 
@@ -109,9 +107,12 @@ function repertoireFor(driver: Store, size: number): StoreRepertoire {
     ...(!isUsual && { nodes: size }),
     ...extentOf(driver),
     operations: [...operationsOf(driver, offered), ...(isUsual ? wholeProcedures(driver) : [])],
-    faults: scheduledFaults(driver, offered, size),
+    faults: [...scheduledFaults(driver, offered, size), ...racingFaults(driver, offered, size)],
     interruptions: [...afterSetup(driver, size), ...(isUsual ? interruptedProcedures(driver) : [])],
     background: loadOf(driver),
+    probe: writing,
+    // A single node has no peers that could give up on it, and its short run would grow by a sixth.
+    ...(size > 1 && { silence: silenceOf(driver) }),
     mostAtOnce: needsRest(driver) ? 1 : MOST_AT_ONCE,
     ...realParts(driver, offered),
     ...(driver.isSimulated && simulatedParts(driver, offered, size)),

@@ -2,13 +2,16 @@
 
 /**
  * A node by its role when the scenario began (`leader`, `follower1`), by its place in the driver's list (`node1`), or by
- * its role at the step (`newLeader`, `lastStarted`). So a scenario means the same after an election, and on another system.
+ * its role at the step (`newLeader`, `newFollower`, `lastStarted`). So a scenario means the same after an election, and on
+ * another system.
  */
 export type NodeRef = string;
 
 /** The roles that are given out at the step, in words. */
 export const movingRoles = new Map([
   ['newLeader', 'the node that leads next'],
+  ['newFollower', 'a node that does not lead then'],
+  ['newFollowers', 'the nodes that do not lead then'],
   ['lastStarted', 'the node that was started last'],
 ]);
 
@@ -30,7 +33,7 @@ export type OwnStep =
   | { readonly do: 'startWriters' | 'heal' | 'addNode' | 'writeOldKeys' | 'countCopies' | 'countSurvivors' }
   | { readonly do: 'compact'; readonly ms?: number }
   | { readonly do: 'awaitAnswer' | 'findWorstLoss' | 'deleteAll' }
-  | { readonly do: 'outlast'; readonly writes?: number }
+  | { readonly do: 'outlast'; readonly writes?: number; readonly afterStall?: boolean }
   | { readonly do: 'startTransactions'; readonly contend?: boolean }
   | { readonly do: 'awaitCopy'; readonly node: NodeRef; readonly ms: number }
   | { readonly do: 'wait'; readonly ms: number; readonly untilFailover?: boolean }

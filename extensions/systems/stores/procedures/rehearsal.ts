@@ -95,7 +95,7 @@ export class Rehearsal {
   /** Ends the faults, does what the procedure lists for an interruption, and takes the remaining steps. */
   async finish(): Promise<void> {
     if (this.#progress.isOver) return;
-    await this.cluster.endFaults();
+    await this.cluster.nodes.endFaults();
     if (this.#progress.isInterrupted) await this.#recover();
     await this.#advanceTo(this.procedure.steps.length);
     if (this.#progress.isOver) return;
