@@ -38,6 +38,9 @@ export default async function open(): Promise<Replicated> {
   await retry(() => shell('fs.configure -locationPrefix=/buckets/tabletproof/ -fsync -apply'));
   return {
     ...operations,
+    // The same goes for an empty object, which has no chunk. So each value gets one more byte.
+    write: (id, value = '') => operations.write(id, `:${value}`),
+    readValue: async (id) => (await operations.readValue?.(id))?.slice(1),
     nodes,
     quorum: 3,
     dynamicQuorum: false,
