@@ -11,6 +11,7 @@ import { nameOf, someOf } from '../../state/dataset.ts';
 import { isBeyondAnyBudget, isWithinBudget, type Loss, unheldIn } from '../../state/losses.ts';
 import type { Moment, Stall } from '../../state/stalls.ts';
 import { ceilingMs, type LossBound } from '../../state/worstLoss.ts';
+import type { StallPart } from './stallParts.ts';
 
 /** A cost without its column. */
 export type Cell = Omit<Cost<CostProof>, 'column'>;
@@ -128,42 +129,75 @@ export interface StallingFault {
   readonly isLasting: boolean;
   /** Whether it left too few nodes to take a write. The kit then decides how long the stall lasts. */
   readonly wasHopeless: boolean;
-  /** Whether its row collects faults of all sorts. Such a stall must not hide the longer ones that the store has caused. */
-  readonly isMixed: boolean;
   /** Whether it has hit some nodes of a cluster whose leader the kit cannot ask for. */
   readonly hasHiddenRoles: boolean;
 }
 
+const AFTER_FAULT = ' after the fault ended';
+
 /** @param hasGivenUp whether the kit has waited in vain for the store to serve again. */
+function openStallCell(ms: number, hasGivenUp: boolean, lines: readonly number[], since = ''): Cell {
+  const text = `${hasGivenUp ? 'more than' : 'at least'} ${seconds(ms)}${since}`;
+  return timeCell(cell(text, (hasGivenUp ? UNBOUNDED : 0) + ms, ...lines), ms);
+}
+
+/**
+ * The stall of one fault; undefined if all that was seen of it is the kit's doing.
+ * @param hasGivenUp whether the kit has waited in vain for the store to serve again.
+ */
 export function stallCell(
   stall: Stall,
-  { began, ended, isLasting, wasHopeless, isMixed, hasHiddenRoles }: StallingFault,
+  { began, ended, isLasting, wasHopeless, hasHiddenRoles }: StallingFault,
   hasGivenUp: boolean,
-): Cell {
+): Cell | undefined {
   const { from, to, atLeastMs } = stall;
   const lines = [from.line, began.line, ...(ended ? [ended.line] : []), to.line];
-  const lowerBound = (words: string, rank: number): Cell =>
-    timeCell(cell(`${words} ${seconds(atLeastMs)}`, rank + atLeastMs, ...lines), atLeastMs);
-  if (!stall.isOver) return hasGivenUp ? lowerBound('more than', UNBOUNDED) : lowerBound('at least', 0);
+  const hasOutlasted = ended !== undefined && from.line < ended.line && ended.line < stall.knownLine;
+  if (hasOutlasted && wasHopeless) {
+    const certainMs = Math.max(0, from.atMs + atLeastMs - ended.atMs);
+    if (!stall.isOver) return openStallCell(certainMs, hasGivenUp, lines, AFTER_FAULT);
+    const afterMs = Math.max(0, to.atMs - ended.atMs);
+    const base = cell(`until ${seconds(afterMs)}${AFTER_FAULT}`, UNBOUNDED / 2 + afterMs, ...lines);
+    return timeCell(base, certainMs, afterMs);
+  }
+  if (!stall.isOver) {
+    const isHeldByKit = wasHopeless && (ended === undefined || from.line < ended.line);
+    return isHeldByKit ? undefined : openStallCell(atLeastMs, hasGivenUp, lines);
+  }
   // The kit learns of a shard's stall only from the next write to that shard, so it may have begun with the fault.
   const mayBeEarlier = stall.isPartial && from.atMs - began.atMs < durations.table.noticeableStallMs;
   const ms = to.atMs - (mayBeEarlier ? Math.min(from.atMs, began.atMs) : from.atMs);
-  const hasOutlasted = ended !== undefined && from.line < ended.line && ended.line < stall.knownLine;
-  if (hasOutlasted && wasHopeless) {
-    const afterMs = Math.max(0, to.atMs - ended.atMs);
-    const text = `until ${seconds(afterMs)} after the fault ended`;
-    return timeCell(
-      cell(text, (isMixed ? 0 : UNBOUNDED / 2) + afterMs, ...lines),
-      from.atMs + atLeastMs - ended.atMs,
-      afterMs,
-    );
-  }
   // A fault that was ended at once has not made the clients wait for its end.
   if (hasOutlasted && isLasting && ended.atMs - from.atMs > Math.max(ms / 2, durations.table.precisionMs(0)))
-    return lowerBound('at least', 0);
+    return openStallCell(atLeastMs, false, lines);
   // An election at the end of one fault may move the leader to a node that has had its turn, so that no fault hits it.
   const mayHaveMovedLeader = ended !== undefined && to.line > ended.line && ms >= durations.table.noticeableStallMs;
-  if (hasHiddenRoles && isLasting && !isMixed && mayHaveMovedLeader) return lowerBound('at least', ms - atLeastMs);
+  if (hasHiddenRoles && isLasting && mayHaveMovedLeader) return { ...openStallCell(atLeastMs, false, lines), harm: ms };
   // A store may draw its timeouts, or count them from the renewal of a lease, so the next failover may take longer.
   return timeCell(cell(`about ${seconds(ms)}`, ms, ...lines), atLeastMs, ms);
+}
+
+/**
+ * A cell for each of the store's own parts of a stall under several faults. Their row collects faults of all sorts, so
+ * a part that follows an outage ranks by its length, and does not hide a longer failover.
+ * @param changes when the first of the faults began, and the last one ended.
+ */
+export function mixedStallCells(
+  { from, to, atLeastMs, isOver }: Stall,
+  parts: readonly StallPart[],
+  changes: readonly Moment[],
+  hasGivenUp: boolean,
+): readonly Cell[] {
+  const lines = [from, ...changes, to].map(({ line }) => line);
+  return parts.flatMap(({ fromMs, toMs, followsFault }) => {
+    const certainMs = Math.min(toMs, from.atMs + atLeastMs) - fromMs;
+    const isLast = toMs === to.atMs;
+    if (!isLast || !isOver)
+      return certainMs > 0
+        ? openStallCell(certainMs, isLast && hasGivenUp, lines, followsFault ? AFTER_FAULT : '')
+        : [];
+    const ms = toMs - fromMs;
+    const text = followsFault ? `until ${seconds(ms)}${AFTER_FAULT}` : `about ${seconds(ms)}`;
+    return timeCell(cell(text, ms, ...lines), certainMs, ms);
+  });
 }

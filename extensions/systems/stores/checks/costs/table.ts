@@ -22,12 +22,23 @@ import { Rounds } from '../../state/rounds.ts';
 import { type Moment, type Stall, Stalls } from '../../state/stalls.ts';
 import { Survivors } from '../../state/survivors.ts';
 import type { LossBound } from '../../state/worstLoss.ts';
-import { type Cell, cell, costsOf, harms, lossCell, type RowCells, stallCell, UNBOUNDED } from './cells.ts';
+import {
+  type Cell,
+  cell,
+  costsOf,
+  harms,
+  lossCell,
+  mixedStallCells,
+  type RowCells,
+  stallCell,
+  UNBOUNDED,
+} from './cells.ts';
 import { type Episode, Episodes } from './episodes.ts';
 import { beyondBudgetOfLeader, beyondBudgetOfOneNode, tellEmptiedLeader, tellLostDisk } from './lostDisk.ts';
 import { LostWrites } from './lostWrites.ts';
 import { RecoveryTimer, type WaitOutcome } from './recovery.ts';
 import { StallBudget } from './stallBudget.ts';
+import { StallParts } from './stallParts.ts';
 
 /** One occurrence of a row. Which bound its loss is may depend on later rounds, so it is worded when the scenario ends. */
 interface Occurrence extends Omit<RowCells, 'lost'> {
@@ -85,6 +96,7 @@ class Table {
   readonly #survivors: Survivors;
   readonly #lost: LostWrites;
   readonly #recovery: RecoveryTimer;
+  readonly #parts: StallParts;
   readonly #budget: StallBudget;
 
   constructor(driver: Store, context: CheckContext) {
@@ -100,11 +112,12 @@ class Table {
     this.#survivors = context.view(Survivors);
     this.#lost = new LostWrites(driver, context);
     this.#recovery = new RecoveryTimer(driver, context);
-    this.#budget = new StallBudget(driver, context);
+    this.#parts = new StallParts(driver, context);
+    this.#budget = new StallBudget(driver, context, this.#parts);
   }
 
   readonly follow: Follower = (event, line, call) => {
-    this.#budget.follow(event, line, call);
+    this.#parts.follow(event, line, call);
     this.#recovery.follow(event, line, call);
     if (this.#stalls.ended) this.#takeStall(this.#stalls.ended);
     if (event.type === 'call' || event.type === 'answer') return;
@@ -211,15 +224,21 @@ class Table {
       const next = episodes[episodes.indexOf(episode) + 1];
       this.#budget.judge(stall, episode, title ?? 'a fault came', next?.began.atMs ?? Number.POSITIVE_INFINITY);
       const last = begun.at(-1) ?? episode;
+      // The loss of a machine takes two faults, but is one incident.
+      if ((this.#episodes.isMixed && !this.#losses.losesMachine) || last !== episode) {
+        const { from, to, isOver } = stall;
+        const parts = isOver ? this.#parts.untilServed(from.atMs, to.atMs) : this.#parts.between(from.atMs, to.atMs);
+        const changes = [episode.began, ...(last.ended ? [last.ended] : [])];
+        return mixedStallCells(stall, parts, changes, ending === 'no service');
+      }
       const fault = {
         began: episode.began,
         ended: endFor(stall, last),
         isLasting: last.isLasting === true,
         wasHopeless: this.#hopeless.has(last),
-        isMixed: this.#episodes.isMixed,
         hasHiddenRoles: isLeaderless(this.driver) && last.nodes.size < this.#outages.members.length,
       };
-      return stallCell(stall, fault, ending === 'no service');
+      return stallCell(stall, fault, ending === 'no service') ?? [];
     });
     return cells.reduce<Cell | undefined>(
       (worst, each) => (worst && worst.harm >= each.harm ? worst : each),
