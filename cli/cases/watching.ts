@@ -20,6 +20,13 @@ const phaseWords = {
 /** A quicker run shows its table only at its end. */
 const SLOW_SECONDS = 10;
 
+/** Such as `3/22: its name`. Nobody knows how many cases will fit beyond the total, so those are counted apart. */
+export function placeText({ number, total, name }: CasePlace): string {
+  if (total >= UNLIMITED_RUNS) return `${number}: ${name}`;
+  const further = number > total ? ` and ${number - total} more while time is left` : '';
+  return `${Math.min(number, total)}/${total}${further}: ${name}`;
+}
+
 /** Shows progress, names each violation at once, and saves the report when a finding changes, so that a kill loses none. */
 export function watchCases(
   kind: CaseKind,
@@ -46,8 +53,8 @@ export function watchCases(
     unshown = undefined;
   }
   return {
-    begin: ({ number, total, name }: CasePlace): void => {
-      scenario = `${number}${total < UNLIMITED_RUNS ? `/${total}` : ''}: ${name}`;
+    begin: (place: CasePlace): void => {
+      scenario = placeText(place);
       progress.show(`${scenario}, ${counted(violations, 'finding')}`);
       showTableIfSlow();
     },

@@ -67,6 +67,7 @@ export { shardRecords } from './evidence/shard.ts';
 export { type Failure, type FailureKind, type Finding, findingKey, type Repetition } from './finding.ts';
 export type { Batches, Driver, Oracle, Workload } from './interfaces.ts';
 export { isFirstShard, type Shard } from './jobs.ts';
+export { SpentShare } from './pacing/spentShare.ts';
 export { partOf, type TimeShare } from './pacing/timeLimit.ts';
 export { search } from './search.ts';
 export { ShrinkableCase, shrink, withoutContext } from './shrink.ts';

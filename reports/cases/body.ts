@@ -32,6 +32,7 @@ import {
 import { HIT_LEGEND, hitTable } from './hits.ts';
 import { incidentTables } from './incidents.ts';
 import type { TimelineEntry } from './kind.ts';
+import { PAIR_LEGEND, pairTable } from './pairs.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 import {
   changeSection,
@@ -79,6 +80,7 @@ function detailsOf(report: CaseReport): Readonly<Record<string, Blocks>> {
   const { summaries = [] } = record.result;
   const inTiles = totals ? writeLines(totals) : [];
   const hits = hitTable(record.faults, totals?.hits);
+  const pairs = pairTable(record.pairs, totals);
   const errors = errorLines(report);
   return {
     'All that the verdict does not cover': limitLists(report).map((list) => listSection(...list)),
@@ -94,6 +96,8 @@ function detailsOf(report: CaseReport): Readonly<Record<string, Blocks>> {
         ),
       onPage(() => [gridSection(summaries), overviewPlot(summaries)]),
       hits[1].length > 0 && section('Faults', paragraphs([HIT_LEGEND], 'aside'), tableBlock('Faults', ...hits)),
+      pairs[1].length > 0 &&
+        section('Pairs of an operation and a fault', paragraphs([PAIR_LEGEND], 'aside'), tableBlock('Pairs', ...pairs)),
     ],
     'The histories': [
       onPage(() => claimList(report), listSection('What the histories show', claimLines(report))),

@@ -11,6 +11,7 @@ import { listed } from '../outline/sentences.ts';
 import { counted } from '../text.ts';
 import { missedTargets } from './hits.ts';
 import type { ListedProperty } from './kind.ts';
+import { untriedPairLines } from './pairs.ts';
 import type { CaseRecord } from './record.ts';
 
 /** Such as `12,345`. */
@@ -87,17 +88,6 @@ export function faultLine({ faults }: Totals): string {
 
 type Scope = Pick<CaseRecord, 'notTried' | 'faults' | 'usualLimits' | 'pairs'>;
 
-function untriedPairs({ pairs = [] }: Scope, totals: Totals | undefined): readonly string[] {
-  return pairs.filter((pair) => !totals?.pairs?.includes(pair));
-}
-
-/** How many of the pairs of an operation and a fault have met; nothing for a target that has none. */
-export function pairLines(scope: Scope, totals: Totals): readonly string[] {
-  const { length } = scope.pairs ?? [];
-  const tried = length - untriedPairs(scope, totals).length;
-  return length === 0 ? [] : [`Tried ${figure(tried)} of ${amount(length, 'pair')} of an operation and a fault.`];
-}
-
 /** The scenarios and the faults that a run has not come to. */
 function notReachedIn({ faults = [] }: Scope, { totals, goals, findings, interrupted }: CaseResult): readonly string[] {
   const unused = faults.filter(({ name }) => !totals?.faults.some((each) => each.name === name));
@@ -129,11 +119,10 @@ export function gapsIn(scope: Scope, result: CaseResult): readonly string[] {
 export function notTriedIn(scope: Scope, result: CaseResult): readonly string[] {
   const { notTried = [], usualLimits = [], faults = [] } = scope;
   const { longestOutageMs: ms, missed, hits } = result.totals ?? {};
-  const pairs = untriedPairs(scope, result.totals);
   return [
     ...notReachedIn(scope, result),
     ...missedTargets(faults, hits),
-    ...(pairs.length > 0 ? [`these pairs of an operation and a fault: ${pairs.join(', ')} (see --runs)`] : []),
+    ...untriedPairLines(scope.pairs, result.totals),
     ...notTried,
     ...usualLimits,
     ...(ms ? [`outages longer than the ${durationText(ms)} of the longest one`] : []),

@@ -9,6 +9,7 @@ import { afterViolationText, gapsIn, promisesText } from './figures.ts';
 import { harmOf } from './headline.ts';
 import { hasStallTimedOnce, incidentsIn, incidentTables, writesLostIn } from './incidents.ts';
 import { inOwnWords } from './ownWords.ts';
+import { pairLines } from './pairs.ts';
 import type { CaseReport, ReportedFinding } from './report.ts';
 
 /** A finding in a few lines. */
@@ -77,7 +78,7 @@ function byReason(lines: readonly string[]): readonly string[] {
   );
 }
 
-/** What this run has left out, without the limits that every run of its kind has. Each is one paragraph. */
+/** How many pairs this run has tried, and what it has left out, without the limits that every run of its kind has. Each is one paragraph. */
 export function gapLines(report: CaseReport): readonly string[] {
   const { record, verdict, unproven } = report;
   const { properties } = report.result;
@@ -103,7 +104,9 @@ export function gapLines(report: CaseReport): readonly string[] {
     skipped: byReason([...new Set(skips)]).join('; '),
     'not tried': byReason(notTried).join('; '),
   };
-  return Object.entries(paragraphs).flatMap(([label, text]) =>
+  const gaps = Object.entries(paragraphs).flatMap(([label, text]) =>
     text === '' ? [] : inOwnWords(record, `${capitalized(label)}: ${text}.`),
   );
+  // A run that has ended at its first violation has not set out to try them.
+  return bailed ? gaps : [...pairLines(record.pairs, record.result.totals), ...gaps];
 }

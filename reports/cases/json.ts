@@ -3,6 +3,7 @@
 import type { Totals } from '../../engine/search/index.ts';
 import { MESSAGE_LENGTH, type RecordedRun, type Report, runReport } from '../report.ts';
 import { clip } from '../text.ts';
+import { triedPairs } from './pairs.ts';
 import type { CaseReport } from './report.ts';
 
 export function caseJson(report: CaseReport): Report {
@@ -51,5 +52,6 @@ function recordedJson({ record, claims }: CaseReport, totals: Totals): RecordedR
     ...{ name, purpose, outcome, ms: plot.ms, file, lines },
     ...{ attempted: own.attempted, acknowledged: own.acknowledged, lost: own.lost },
   }));
-  return { kit, serverVersion, histories, totals, claims, scenarios };
+  const pairs = totals.pairs && { pairs: triedPairs(record.pairs, totals).map(({ id }) => id) };
+  return { kit, serverVersion, histories, totals: { ...totals, ...pairs }, claims, scenarios };
 }

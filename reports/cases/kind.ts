@@ -79,6 +79,14 @@ export interface ListedPart {
   readonly title: string;
 }
 
+/** An operation and a fault that can meet, each in words such as `a write` and `a crash`. */
+export interface ListedPair {
+  /** Its name in the totals. */
+  readonly id: string;
+  readonly operation: string;
+  readonly fault: string;
+}
+
 /** Something that another machine could try. */
 export interface MachineLimit {
   /** Its name in `notPromised`. */
@@ -100,8 +108,8 @@ export interface OpenCaseTarget<Case = unknown, Run = unknown, F extends CaseFai
   readonly notTried?: readonly string[];
   /** What no run on such a target tries. The first screen leaves them out. */
   readonly usualLimits?: readonly string[] | undefined;
-  /** The ids of the pairs of an operation and a fault that its cases can bring about. Reports say how many have met. */
-  readonly pairs?: readonly string[] | undefined;
+  /** The pairs that its cases can bring about. Reports say which have met. */
+  readonly pairs?: readonly ListedPair[] | undefined;
   /** What this machine keeps the run from trying. It is said before the run. */
   readonly machineLimits?: readonly MachineLimit[] | undefined;
   /** What its owner calls it, such as `the service db`. Headlines have that in place of the value of `--target`. */

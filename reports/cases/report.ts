@@ -32,7 +32,7 @@ import { foldersOf } from '../report.ts';
 import { isOpen, isPartial, verdictText } from '../summary.ts';
 import { counted } from '../text.ts';
 import type { Changes } from './changes.ts';
-import { dateLine, faultLine, notTriedIn, pairLines, promisesText, writeLines } from './figures.ts';
+import { dateLine, faultLine, notTriedIn, promisesText, writeLines } from './figures.ts';
 import { gridFacts } from './grid.ts';
 import { caseWording, harmOf } from './headline.ts';
 import { incidentsIn, writesLostIn } from './incidents.ts';
@@ -40,6 +40,7 @@ import type { CaseKind, DescribedCase } from './kind.ts';
 import { merged } from './merging.ts';
 import { outOfTimeText } from './outOfTime.ts';
 import { inOwnWords } from './ownWords.ts';
+import { pairLines } from './pairs.ts';
 import { adviceForPart, partOfFinding } from './parts.ts';
 import type { CaseRecord } from './record.ts';
 
@@ -143,7 +144,7 @@ export function caseReport(
           dateLine(totals, record),
           ...writeLines(totals),
           faultLine(totals),
-          ...pairLines(record, totals),
+          ...pairLines(record.pairs, totals),
           ...gridFacts(marked.summaries),
           ...(record.notes ?? []),
         ]

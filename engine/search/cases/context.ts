@@ -12,7 +12,7 @@ export interface CasePlace {
   readonly name: string;
   /** From 1. */
   readonly number: number;
-  /** May be infinite. */
+  /** May be infinite. The generated cases that run only while there is time come beyond it. */
   readonly total: number;
 }
 

@@ -461,6 +461,10 @@ describe('where each run takes ten seconds', () => {
       (await searched({ ...slow(sound).target, goals }, { runs, generatedShare: 0.25, timeLimitMs })).runs;
     expect([await runsWith(2), await runsWith(15), await runsWith(0)]).toEqual([10, 15, 0]);
     expect(await runsWith(2, 350_000)).toBeLessThan(10);
+    const totals = new Set<number>();
+    const onCase = ({ total }: CasePlace) => totals.add(total);
+    await searched({ ...slow(sound).target, goals }, { runs: 2, generatedShare: 0.25, onCase });
+    expect([...totals]).toEqual([32]);
   });
 
   test('bail leaves half a minute for shrinking', async () => {

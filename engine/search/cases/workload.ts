@@ -3,10 +3,10 @@ import { sample } from '../../../properties/fastCheck.ts';
 import { chanceFor } from '../../scenarios/seeded.ts';
 import type { Workload } from '../interfaces.ts';
 import { isFirstShard } from '../jobs.ts';
+import { SpentShare } from '../pacing/spentShare.ts';
 import { isOver } from '../pacing/timeLimit.ts';
 import { withoutContext } from '../shrink.ts';
 import type { CaseContext, CaseOptions, CasePlace } from './context.ts';
-import { GeneratedShare } from './generatedShare.ts';
 import { failedFirst, type GoalObstacle, obstacles } from './obstacles.ts';
 import {
   type CaseGoalResult,
@@ -54,8 +54,8 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   };
   const placeOf = numbering(context);
   const lanes = Math.min(...[target, options.baseline ?? target].map((each) => each.lanes ?? 1));
-  const share = new GeneratedShare(shard === undefined && runs > 0 ? (options.generatedShare ?? 0) : 0, lanes);
-  const isWanted = (): boolean => share.isShort && !(options.isTimeUsual && target.hasHadEnough?.());
+  const share = new SpentShare(shard === undefined && runs > 0 ? (options.generatedShare ?? 0) : 0, lanes);
+  const isWanted = (): boolean => share.leftMs > 0 && !(options.isTimeUsual && target.hasHadEnough?.(context.result));
   const goesOn = (): boolean => isWanted() && !hasViolation(context.result) && !isOver(context.budget.extraEndMs);
   return {
     fixedParts: () => new FixedCases(context, placeOf).parts(),
@@ -104,8 +104,7 @@ function numbering<Case, Run, F extends CaseFailure>({ target, options }: CaseCo
   return (name, planned) => {
     if (planned === undefined) generated += 1;
     else begun.add(planned);
-    const number = begun.size + generated;
-    return { name, number, total: number > total ? Number.POSITIVE_INFINITY : total };
+    return { name, number: begun.size + generated, total };
   };
 }
 

@@ -5,6 +5,7 @@
 
 import type { Kind } from '../scenarios/kind.ts';
 import { checks } from './checks/index.ts';
+import { operationTitles } from './checks/pairs.ts';
 import { omissibleSorts } from './data.ts';
 import type { Backups } from './driver.ts';
 import { faultOf, goalsOf, harshnessOf, isIntercepted, milder } from './goals.ts';
@@ -12,7 +13,7 @@ import { repertoires } from './repertoire.ts';
 import { daysToExpiry } from './retention.ts';
 import { BackupSession } from './session.ts';
 import { type BackupStep, lackingFor, simplerSteps, stepSchema } from './steps.ts';
-import { describeStep } from './stepWords.ts';
+import { describeStep, faultTitles } from './stepWords.ts';
 
 const omissions = new Map([
   ...omissibleSorts.map((sort) => [sort, `data of the sort "${sort}"`] as const),
@@ -118,6 +119,7 @@ export const backups: Kind<Backups, BackupStep> = {
   lacking: lackingFor,
   goals: goalsOf,
   faultOf,
+  titles: new Map(Object.entries({ ...operationTitles, ...faultTitles })),
   repertoires,
   simpler: simplerSteps,
   harshnessOf,

@@ -31,6 +31,30 @@ const actions: Readonly<Record<RequestFault, (request: string) => string>> = {
   overlap: (request) => `hold ${request} while a second run starts`,
 };
 
+/** How reports call the faults that random scenarios bring together with operations. */
+export const faultTitles = {
+  put: 'denied uploads',
+  delete: 'denied deletions',
+  refuse: 'a request that is refused once',
+  'refuse-retries': 'a request that is refused with its retries',
+  'refuse-rest': 'a store that refuses the rest of a run',
+  'lose-answer': 'a lost answer',
+  'full-disk': 'a full disk',
+  kill: 'a kill of the job',
+  power: 'a power loss',
+  unreadable: 'an unreadable file',
+  missing: 'a missing source',
+  unreachable: 'an unreachable database',
+  dying: 'a database that dies during the dump',
+  'unreadable-folder': 'an unreadable folder',
+  'linked-source': 'a source that is a symbolic link',
+  'short-pages': 'short pages of listings',
+  neighbour: 'a neighbour in the same store',
+  'full-tmp': 'a full disk for temporary files',
+  'failed-restore': 'a failed restore',
+} satisfies Record<Exclude<RequestFault | SourceFault, 'overlap' | 'empty' | 'changing'>, string> &
+  Record<string, string>;
+
 /** Completes "while ...". */
 export const sourceWords: Readonly<Record<SourceFault, string>> = {
   unreadable: 'a file of the source cannot be read',

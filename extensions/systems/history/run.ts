@@ -5,6 +5,7 @@
  */
 
 import { setMaxListeners } from 'node:events';
+import type { SpentShare } from '../../../engine/search/index.ts';
 import { messageOf } from '../../../fixtures/errors.ts';
 import { isObject } from '../../../model/util/json.ts';
 import { clip } from '../../../reports/text.ts';
@@ -112,6 +113,8 @@ export class Run {
   isMeasuring = false;
   /** Whether the user waits only for the first violation. */
   isHurried = false;
+  /** The time for steps that try a sample of many faults in turn. Without it, each tries all of its sample. */
+  sampling: Pick<SpentShare, 'leftMs' | 'begin'> | undefined;
   /** Whether its time is simulated, so that no slow machine can be to blame for anything. */
   readonly isSimulated: boolean;
   readonly pace = new Pace();

@@ -47,6 +47,7 @@ export interface PlayOptions {
   readonly isMeasurement?: boolean | undefined;
   /** Whether the user waits only for the first violation. */
   readonly isHurried?: boolean | undefined;
+  readonly sampling?: Run['sampling'];
   /** Takes what the scenario has shown so far, whenever that has a further violation and the scenario goes on. */
   onFailure?(soFar: Played): void;
   isOver(): boolean;
@@ -165,6 +166,7 @@ export class Instance {
     const { run, session } = this.#attached;
     run.isMeasuring = options.isMeasurement === true;
     run.isHurried = options.isHurried === true;
+    run.sampling = options.sampling;
     const playing = () => this.scope.run(() => this.#playAll(scenario, { run, session }));
     const tellFailures = this.#telling(run, options);
     run.pace.begin();

@@ -37,7 +37,9 @@ export function joinedScope(parts: readonly NamedScope[], leftOut: readonly stri
     notSelected: parts.flatMap(({ name, scope }) => scope.notSelected.map((each) => propertyInPart(name, each))),
     notTried: [...leftOut, ...linesOf(parts, ({ notTried }) => notTried)],
     usualLimits: linesOf(parts, ({ usualLimits }) => usualLimits),
-    pairs: parts.flatMap(({ name, scope }) => scope.pairs.map((id) => idInPart(name, id))),
+    pairs: parts.flatMap(({ name, scope }) =>
+      scope.pairs.map((pair) => ({ ...pair, id: idInPart(name, pair.id), fault: titleInPart(name, pair.fault) })),
+    ),
     machineLimits: distinctBy(
       scopes.flatMap(({ machineLimits }) => machineLimits),
       ({ what, remedy }) => `${what} ${remedy}`,

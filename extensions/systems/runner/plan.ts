@@ -7,7 +7,7 @@ import { TargetError } from '../../../adapters/adapter.ts';
 import type { Goal } from '../../../engine/search/index.ts';
 import { grouped } from '../../../model/util/lists.ts';
 import { counted } from '../../../model/util/words.ts';
-import type { MachineLimit } from '../../../reports/cases/kind.ts';
+import type { ListedPair, MachineLimit } from '../../../reports/cases/kind.ts';
 import { nearMisses, validated } from '../drivers/validate.ts';
 import { failedMethods, membersIn } from '../drivers/wrappers.ts';
 import { adviceFor, hasFailed } from '../scenarios/advice.ts';
@@ -53,8 +53,8 @@ export interface Plan {
   readonly notTried: readonly string[];
   /** What no run on such a system tries. */
   readonly usualLimits: readonly string[];
-  /** The ids of the pairs of an operation and a fault that its scenarios can bring about. */
-  readonly pairs: readonly string[];
+  /** The pairs of an operation and a fault that its scenarios can bring about. */
+  readonly pairs: readonly ListedPair[];
   /** What only this machine prevents. */
   readonly machineLimits: readonly MachineLimit[];
   /** The texts of `foundElsewhere` that name no scenario here. */
@@ -234,6 +234,13 @@ function searchGoal(goal: AnyGoal, kind: AnyKind, plan: Pick<Plan, 'offered' | '
   };
 }
 
+function pairsFor(kind: AnyKind, offered: SystemDriver): readonly ListedPair[] {
+  return possiblePairs(kind.repertoires(offered)[0]).map((id) => {
+    const [operation = '', fault = ''] = id.split('/');
+    return { id, operation: kind.titles.get(operation) ?? operation, fault: kind.titles.get(fault) ?? fault };
+  });
+}
+
 /** A property that the user has named must not drop out because the scenarios that were named too do not show it. */
 function goalsLackingScenarios(ids: readonly string[]): readonly Goal<SystemScenario>[] {
   const obstacle = 'none of the named scenarios is meant to show it';
@@ -305,7 +312,7 @@ export function planFor(
       ...(extras > 0 ? [`${counted(extras, 'fixed scenario')} whose place the random ones take (see --list)`] : []),
       ...usualLimits,
     ],
-    pairs: possiblePairs(kind.repertoires(offered)[0]),
+    pairs: pairsFor(kind, offered),
     machineLimits,
     strayTexts: (selection.foundElsewhere ?? []).filter((text) => namedBy(text, allScenarios).length === 0),
     scope,

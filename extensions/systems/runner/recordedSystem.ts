@@ -9,7 +9,7 @@ import type { HistoryEvent, Opened } from '../history/events.ts';
 import type { HistoryFiles } from '../history/files.ts';
 import { Journal } from '../history/journal.ts';
 import { asEarlier, type SystemScenario } from '../scenarios/kind.ts';
-import type { Instance, Played } from './instance.ts';
+import type { Instance, Played, PlayOptions } from './instance.ts';
 import type { SystemRun } from './outcome.ts';
 
 /** A system with more gets no further scenario, so that its history can be checked and its scenarios replayed. */
@@ -35,7 +35,8 @@ export interface Recording<Files extends Histories = Histories> {
 export type Playing = Pick<
   RunOptions<SystemRun>,
   'purpose' | 'isOver' | 'run' | 'isMeasurement' | 'isHurried' | 'onFailure'
->;
+> &
+  Pick<PlayOptions, 'sampling'>;
 
 /** A result without steps. */
 export function unplayed(obstacle: string, seen: Observations = noObservations()): Played {
@@ -109,6 +110,7 @@ export class RecordedSystem {
       slack: this.instance.driver.isSimulated ? 1 : slackFor(playing.purpose),
       isMeasurement: playing.isMeasurement,
       isHurried: playing.isHurried,
+      sampling: playing.sampling,
       outlastsLoss: playing.purpose === 'search',
       onFailure: (soFar: Played): void => {
         files.flush(journal.file);

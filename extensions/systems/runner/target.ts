@@ -5,7 +5,7 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
-import type { CaseLimits, RunSummary } from '../../../engine/search/index.ts';
+import { type CaseLimits, type CaseResult, type RunSummary, SpentShare } from '../../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
 import { InvalidDriver } from '../drivers/validate.ts';
@@ -25,6 +25,9 @@ import { UncaughtErrors } from './uncaught.ts';
 
 /** The time limit unless the user sets one. It ends only shrinking, and the random scenarios beyond their usual number. */
 export const USUAL_TIME_MS = durations.runner.usualTimeMs;
+
+/** The share of a run for the samples of crash states with which random scenarios may end. Each restarts all nodes many times. */
+const SAMPLING_SHARE = 0.1;
 
 /** The first `open` of a driver has thrown or hung. */
 export class OpenFailure extends TargetError {}
@@ -64,6 +67,7 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
   readonly lanes: number;
   readonly withEarlier = withEarlier;
   readonly #lanes: Lanes<RecordedSystem>;
+  readonly #sampling: SpentShare;
   readonly #running = new Set<Promise<SystemRun>>();
   /** The longest that a system has taken to start, and that a scenario with a violation has taken. */
   readonly #longestMs = { start: 0, failure: 0 };
@@ -93,6 +97,7 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
       isBrief: true,
     };
     this.lanes = checkedJobs(options.jobs ?? first.driver.jobs ?? 1);
+    this.#sampling = new SpentShare(SAMPLING_SHARE, this.lanes);
     this.#lanes = new Lanes(new RecordedSystem(first, undefined, this.recording));
   }
 
@@ -136,7 +141,9 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
     const isOver = (): boolean => this.#isClosed || this.#brokenOff !== undefined || options.isOver();
     const isRerun = options.purpose === 'confirm' || options.purpose === 'replay';
     const needsFresh = isRerun || this.#alwaysNeedsFresh(scenario);
-    const wish = { ...options, isOver, nodes, only: scenario.only, needsFresh };
+    // A finding must get all of its sample again.
+    const sampling = options.purpose === 'search' && options.run !== undefined ? this.#sampling : undefined;
+    const wish = { ...options, isOver, nodes, only: scenario.only, needsFresh, sampling };
     const running = this.#playInLane(scenario, wish).catch((error: unknown) => {
       if (!(error instanceof DriverError)) throw error;
       if (isOver()) return unplayed(ENDED_FIRST);
@@ -148,6 +155,14 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
     if (this.#brokenOff === undefined) return run;
     this.recording.strays.push({ scenario, run });
     throw this.#brokenOff;
+  }
+
+  /**
+   * A library has one node, and so no roles or elections that further scenarios could vary. Most of its run goes to
+   * the search of crash states, and a share of that time would only repeat the few pairs.
+   */
+  hasHadEnough({ totals }: Pick<CaseResult, 'totals'>): boolean {
+    return this.isLibrary === true && this.pairs.every(({ id }) => totals?.pairs?.includes(id));
   }
 
   rerunMs(): number {

@@ -110,6 +110,8 @@ export interface Kind<Driver extends SystemDriver, S extends Step> {
   readonly faults?: readonly NamedFault[];
   /** The members or nodes that a driver lacks to take a step of a fixture. */
   lacking?(step: S, driver: Driver): readonly string[];
+  /** How reports call the operations and faults of its random scenarios, by their names. */
+  readonly titles: ReadonlyMap<string, string>;
   /** What its random scenarios are made of: for the usual size of a cluster, and then for each other. */
   repertoires(driver: Driver): readonly [Repertoire<S>, ...Repertoire<S>[]];
   /** The step in words, such as "crash follower1". */

@@ -9,11 +9,12 @@ import { harshnesses } from '../history/checker.ts';
 import type { Kind } from '../scenarios/kind.ts';
 import { targets } from './checks/hits.ts';
 import { placementAndQuorumChecks, placementChecks, plainChecks, quorumChecks } from './checks/index.ts';
+import { operationTitles } from './checks/pairs.ts';
 import type { Sharded } from './driver/sharded.ts';
 import type { Replicated, Store } from './driver/store.ts';
 import { RESTART_NEW } from './faults/crash.ts';
 import type { Fault } from './faults/fault.ts';
-import { faultsFor } from './faults/index.ts';
+import { faults, faultsFor } from './faults/index.ts';
 import { blameFor, faultIn } from './faults/steps.ts';
 import { fixedScenarios } from './fixedScenarios.ts';
 import { repertoires } from './generator/repertoire.ts';
@@ -53,6 +54,11 @@ function faultOf(steps: readonly StoreStep[]): string {
   return has('replace') ? 'empty disk' : (faultIn(steps)?.name ?? (has('lose') ? 'empty disk' : 'crash'));
 }
 
+const titles = new Map([
+  ...Object.entries(operationTitles),
+  ...faults.map(({ name, title = `a ${name}` }) => [name, title] as const),
+]);
+
 /** Its scenarios can be played on every store. */
 export const plain = {
   name: 'store',
@@ -77,6 +83,7 @@ export const plain = {
   targetsOf: (fault: Fault, driver) => targetsOf(fault, driver).map((target) => targets[target]),
   notTried,
   stepSchema,
+  titles,
   repertoires,
   simpler: simplerSteps,
   harshnessOf,

@@ -20,6 +20,16 @@ export const operations = {
   secondRun: 'second-run',
 } as const;
 
+/** How reports call them. */
+export const operationTitles: Readonly<Record<(typeof operations)[keyof typeof operations], string>> = {
+  backup: 'a backup',
+  nights: 'nights in a row',
+  'changed-data': 'changed data',
+  'late-restore': 'a late restore',
+  'backup-beside-writes': 'a backup beside writes',
+  'second-run': 'a second run',
+};
+
 /** Histories record these as faults, but they are uses of a job, which can meet any fault. */
 const ofFaults = new Map<string, string>([
   ['changing', operations.besideWrites],

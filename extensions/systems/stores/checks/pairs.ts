@@ -21,6 +21,19 @@ export const operations = {
   procedure: 'procedure',
 } as const;
 
+/** How reports call them. */
+export const operationTitles: Readonly<Record<(typeof operations)[keyof typeof operations], string>> = {
+  setup: 'the setup',
+  write: 'a write',
+  read: 'a read',
+  overwrite: 'an overwrite',
+  transaction: 'a transaction',
+  compaction: 'a compaction',
+  start: 'a start',
+  'long-outage': 'a long outage',
+  procedure: 'a procedure',
+};
+
 const ofMethods = new Map<string, string>([
   ['write', operations.write],
   ['read', operations.read],

@@ -12,6 +12,8 @@ import { withNemesis } from '../../drivers/withFaults.ts';
 import { membersIn } from '../../drivers/wrappers.ts';
 import { checkSystem } from '../../runner/checkSystem.ts';
 import { Instance } from '../../runner/instance.ts';
+import type { Playing } from '../../runner/recordedSystem.ts';
+import { SystemTarget } from '../../runner/target.ts';
 import type { Step } from '../../scenarios/check.ts';
 import { propertiesOf } from '../../scenarios/kind.ts';
 import { logStore } from '../../testing/logStore.ts';
@@ -102,6 +104,21 @@ describe.skipIf(await straceObstacle())('crash points', () => {
     const { violations, obstacle, facts } = await search(['mmap'], BRIEFLY);
     expect([violations, obstacle]).toEqual([[], undefined]);
     expect([...facts.keys()]).toContainEqual(expect.stringMatching(/started on [1-9].*through mmap to log/));
+  });
+
+  test('a sample in a random scenario keeps to its share of the run, and is whole when it is repeated', async () => {
+    const open = withNemesis(() => logStore('none'), 'all');
+    const scenario = { system: 'replicated', steps: [stepOf({ sample: 4, optional: true })] };
+    const target = await SystemTarget.open(open);
+    onTestFinished(() => target.close());
+    const factsIn = async (how: Pick<Playing, 'purpose' | 'run'>) =>
+      [...(await target.run(scenario, { ...how, isOver: () => false })).facts.keys()].join('\n');
+    // The run has just begun, so the recording alone takes more than the share, and leaves none for the next scenario.
+    expect(await factsIn({ purpose: 'search', run: 1 })).toContain('the sample was cut short');
+    expect(await factsIn({ purpose: 'search', run: 2 })).not.toContain('started on');
+    const whole = await factsIn({ purpose: 'shrink' });
+    expect(whole).toContain('started on');
+    expect(whole).not.toContain('cut short');
   });
 
   // These two mostly wait for the deadline of a store that is silent.

@@ -138,6 +138,14 @@ class CrashSearch {
     return `the store starts too slowly for a default run to try each crash state and failed call (${needed}); add ${FAULT} to --nemesis`;
   }
 
+  /** Says whether the rest of a sample is left out for lack of time, and notes that. A recording is worth one try at least. */
+  #leavesSample(): boolean {
+    const isLeft = this.#tried > 0 && !hasTimeUntil(this.options.sampleEndMs);
+    if (isLeft)
+      this.#findings.limits.add('the sample was cut short, since such samples have had their share of the run');
+    return isLeft;
+  }
+
   /** A replay looks for one finding, and not for all. */
   get #isReplayed(): boolean {
     return this.options.form !== undefined && this.stage.servers.run.isFailing;
@@ -181,7 +189,7 @@ class CrashSearch {
     // Single crashes come first, or a store that syncs nothing would be blamed for its recovery. A replay has its own aim.
     const followedAtOnce = this.options.form === undefined ? 0 : wanted;
     for (let nth = 0; nth < required; nth += 1) {
-      if (nth >= wanted && this.#isReplayed) return undefined;
+      if (nth >= wanted && (this.#isReplayed || this.#leavesSample())) return undefined;
       const reason = nth === Math.max(wanted, suspects + FIRST_STATES) ? reasonToLeave() : undefined;
       if (reason !== undefined) {
         for (const kill of recorded.leastKills) await tryOne(kill);
@@ -190,7 +198,8 @@ class CrashSearch {
       if (!outcomes.has(nth)) await tryOne(nth);
       if (nth < followedAtOnce && toFollow.includes(nth)) await follow(nth);
     }
-    for (const nth of toFollow) if (nth >= followedAtOnce && !this.#isReplayed) await follow(nth);
+    for (const nth of toFollow)
+      if (nth >= followedAtOnce && !this.#isReplayed && !this.#leavesSample()) await follow(nth);
     const endMs = performance.now() + ms;
     for (let nth = required; nth < states && hasTimeUntil(endMs) && !this.#isReplayed; nth += 1) await tryOne(nth);
     return undefined;
@@ -259,7 +268,7 @@ class CrashSearch {
     const spare: number[] = [];
     const beganMs = performance.now();
     for (const [point, form] of forms.entries()) {
-      if (this.#tried >= sample || this.#isReplayed) return undefined;
+      if (this.#tried >= sample || this.#isReplayed || this.#leavesSample()) return undefined;
       if ((misses.get(form) ?? 0) >= MOST_MISSES) continue;
       if (this.#formsTried.has(form) && this.#tried >= least && form !== this.options.form) {
         spare.push(point);

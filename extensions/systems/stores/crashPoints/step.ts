@@ -40,6 +40,8 @@ export interface SearchOptions {
   readonly search: Search;
   readonly ms: number;
   readonly sample: number | undefined;
+  /** From this time of `performance.now()` on, the rest of a sample is left out. May be infinite. */
+  readonly sampleEndMs: number;
   readonly pick: number;
   readonly form: string | undefined;
   readonly isStrict: boolean;

@@ -59,6 +59,13 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
   const { driver, run } = nodes;
   // The recorder knows only the servers with which the system was opened.
   if (nodes.membership.hasChanged) return;
+  // A user who has named the fault wants its samples however long they take.
+  const share = step.sample === undefined || isThorough(driver) ? undefined : run.sampling;
+  const leftMs = share?.leftMs ?? Number.POSITIVE_INFINITY;
+  if (leftMs <= 0) return;
+  const sampleEndMs = performance.now() + leftMs;
+  using spending = new DisposableStack();
+  if (share !== undefined) spending.defer(share.begin());
   // A library is often new, since it is replaced early. A short search is not worth the load that fills it.
   const isWhole = step.sample === undefined && step.during !== undefined && step.during !== 'first-start';
   if (isLibrary(driver) && isWhole) await cluster.warmUp();
@@ -67,6 +74,7 @@ async function apply(step: FaultStep & SearchParameters, cluster: Cluster): Prom
     search: step.during ?? 'writes',
     ms: step.ms ?? driver.crashPointsMs ?? 0,
     sample: step.sample,
+    sampleEndMs,
     pick: step.pick ?? 0,
     form: step.form,
     isStrict: step.strictPosix ?? driver.strictPosix ?? false,

@@ -1,7 +1,7 @@
-/** Measures which share of a search's time its generated cases have had, so that fixed cases do not crowd them out. */
+/** Measures which share of a search's time one sort of work has had, so that it neither crowds out the rest nor is crowded out. */
 
 /** Counts the time of all lanes from its construction on. */
-export class GeneratedShare {
+export class SpentShare {
   private readonly wanted: number;
   private readonly lanes: number;
   readonly #beganMs = performance.now();
@@ -13,12 +13,12 @@ export class GeneratedShare {
     this.lanes = lanes;
   }
 
-  /** Whether the generated cases that have ended have had less than the wanted share. */
-  get isShort(): boolean {
-    return this.#spentMs < this.wanted * this.lanes * (performance.now() - this.#beganMs);
+  /** How much the work that has ended lacks of the wanted share. It is negative if that has had more. */
+  get leftMs(): number {
+    return this.wanted * this.lanes * (performance.now() - this.#beganMs) - this.#spentMs;
   }
 
-  /** Notes that a generated case begins, and gives the function to call when it has ended. */
+  /** Notes that such work begins, and gives the function to call when it has ended. */
   begin(): () => void {
     const beganMs = performance.now();
     return () => {
