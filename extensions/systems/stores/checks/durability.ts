@@ -184,7 +184,7 @@ export function durability(holdAll: boolean, mayNeedOperator?: (outages: Outages
       const loss = withLostValues(lossIn(data, losses, since, witnesses, context.step), values, data, context.step);
       const isSeenOnNodes = context.header.methods.includes('readNode');
       return loss && !isSeenOnNodes
-        ? { ...loss, message: `${loss.message} (waited ${seconds(ms)} after the faults)` }
+        ? { ...loss, message: `${loss.message} (waited ${seconds(ms)} for the data)` }
         : loss;
     };
     const withBudget = (loss: Violation | undefined): Violation | undefined =>

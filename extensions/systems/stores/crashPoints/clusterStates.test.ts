@@ -77,6 +77,14 @@ test('the kill just after a file was emptied comes before all other states', () 
   expect(first?.crashes).toMatchObject([{ after: 4, loss: { rule: 'nothing' } }]);
 });
 
+test('a file that is overwritten and then cut to length is left with its old end by a kill, however rarely it shrinks', () => {
+  const rewrite = (letters: string) => [`write f 0 ${letters}`, 'sync f', `truncate f ${letters.length}`, 'sync f'];
+  const disk = diskOf('leader', 'create f', ...['a', 'bb', 'ccc', 'dd', 'eeee', 'fffff', 'gggggg'].flatMap(rewrite));
+  const { states, kills } = clusterStates([disk], choice);
+  const crashes = kills.flatMap((nth) => states[nth]?.crashes ?? []);
+  expect(crashes.map((crash) => sketchOf(disk.model.imageAfter(crash)).f)).toContain('ddc');
+});
+
 test('a store that starts slowly is still killed after the changes that are new to a disk, the latest first', () => {
   const sender = diskOf(
     'follower',

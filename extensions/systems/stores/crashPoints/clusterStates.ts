@@ -14,7 +14,13 @@ import { grouped } from '../../../../model/util/lists.ts';
 import { countBelow, eachFormFirst, inTurns, spread } from '../../../../model/util/sampling.ts';
 import { type CrashState, type CrashStates, crashStates, type Operation } from '../../../host/fileSystem/index.ts';
 import type { Choice } from '../driver/crashPoints.ts';
-import { killsAfterChanges, killsAfterNewChanges, killsAmidChanges, powerLossesAmong } from './followUps.ts';
+import {
+  killsAfterChanges,
+  killsAfterNewChanges,
+  killsAmidChanges,
+  killsBeforeCuts,
+  powerLossesAmong,
+} from './followUps.ts';
 import { safeTimes } from './idSearch.ts';
 import type { ClusterState, RecordedDisk } from './instant.ts';
 
@@ -137,7 +143,7 @@ export function clusterStates(recorded: readonly RecordedDisk[], choice: Choice)
   const mixed = inTurns(SORTS.map((sort) => spread(sorts.get(sort) ?? [], choice.offset).sort(byRisk)));
   const ordered = eachFormFirst(mixed.flat(), ({ form }) => form, choice.offset);
   const kills = killsAfterChanges(disks, choice);
-  const amid = killsAmidChanges(disks, choice);
+  const amid = [...killsBeforeCuts(disks, choice), ...killsAmidChanges(disks, choice)];
   const late = killsAfterNewChanges(disks, choice);
   const wanted = [...kills, ...amid, ...late, ...ordered]
     .filter(({ form }) => form === choice.form)

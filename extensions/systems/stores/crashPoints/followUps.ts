@@ -45,6 +45,35 @@ export function killsAfterChanges(
     .map(({ untilMs, ...kill }) => ({ ...instantOf(disks, untilMs, 'nothing'), ...kill }));
 }
 
+/** The operations that cut off the end of a file, and leave some of it. */
+function cutsIn({ before, operations }: DiskModel['recording']): readonly Operation[] {
+  const sizes = new Map<number, number>();
+  return operations.filter((operation) => {
+    if (operation.kind !== 'write' && operation.kind !== 'resize') return false;
+    const { inode } = operation;
+    const size = sizes.get(inode) ?? before.get(inode)?.size ?? 0;
+    const next = operation.kind === 'resize' ? operation.size : Math.max(size, operation.offset + operation.data.length);
+    sizes.set(inode, next);
+    return 0 < next && next < size;
+  });
+}
+
+/**
+ * A kill just before each sort of file is shortened. A store that overwrites a file and then cuts it to length has the
+ * old end behind the new contents there. The same calls leave no such state while the file grows, as it mostly does.
+ */
+export function killsBeforeCuts(disks: readonly RecordedDisk[], { sinceMs }: Choice): readonly ClusterState[] {
+  const kills = disks.flatMap(({ model, role }, focus) =>
+    cutsIn(model.recording)
+      .filter(({ endedMs }) => endedMs > sinceMs)
+      .map((cut) => ({ focus, untilMs: cut.endedMs, form: `${role}: killed before ${callOf(cut)} shortens it` })),
+  );
+  return distinctBy(kills, ({ form }) => form).map(({ untilMs, ...kill }) => ({
+    ...instantOf(disks, untilMs, 'nothing'),
+    ...kill,
+  }));
+}
+
 /**
  * A kill after the first change of each sort on each disk, the latest first. What a disk does only late in a recording
  * belongs to what that is about, such as taking a snapshot in, whereas the early changes are those of every start.
