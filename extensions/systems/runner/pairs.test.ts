@@ -17,7 +17,7 @@ import { planFor } from './plan.ts';
 import { reporting } from './reporting.ts';
 import { SystemTarget } from './target.ts';
 
-test('the first screen, the page and the JSON have the same pairs', async () => {
+test('the first screen, the page and the JSON have the same pairs', { tags: 'long' }, async () => {
   const options = { runs: 0, scenarios: ['all nodes crash under load'] };
   const { target, result, seed } = await inFakeTime(() => searchSystem(() => forgetting(() => false), options));
   const whole = caseRecord(reporting, target, result, { target: 'system:a.ts', seed });
