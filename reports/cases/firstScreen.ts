@@ -78,7 +78,10 @@ function byReason(lines: readonly string[]): readonly string[] {
   );
 }
 
-/** How many pairs this run has tried, and what it has left out, without the limits that every run of its kind has. Each is one paragraph. */
+/**
+ * How many pairs this run has tried, and what it has left out, without the limits that every run of its kind has. Each
+ * is one paragraph.
+ */
 export function gapLines(report: CaseReport): readonly string[] {
   const { record, verdict, unproven } = report;
   const { properties } = report.result;

@@ -10,9 +10,11 @@ export function triedPairs(possible: readonly ListedPair[] = [], totals?: Totals
 
 /** How many have met; nothing for a target that has none. */
 export function pairLines(possible: readonly ListedPair[] = [], totals?: Totals): readonly string[] {
-  const { length } = triedPairs(possible, totals);
-  const count = length === possible.length ? `all ${length}` : `${length} of ${possible.length}`;
-  return possible.length < 2 ? [] : [`Tried ${count} pairs of an operation and a fault.`];
+  const tried = triedPairs(possible, totals);
+  const count = tried.length === possible.length ? `all ${tried.length}` : `${tried.length} of ${possible.length}`;
+  const [first] = tried;
+  const example = first === undefined ? '' : `, such as ${first.operation} with ${first.fault}`;
+  return possible.length < 2 ? [] : [`Tried ${count} pairs of an operation and a fault${example}.`];
 }
 
 /** Lines for the list of what was not tried, one for each fault. */
@@ -26,7 +28,7 @@ export function untriedPairLines(possible: readonly ListedPair[] = [], totals?: 
 
 /** Explains the cells of {@link pairTable}. */
 export const PAIR_LEGEND =
-  'A pair was tried if the operation came just before the fault or during it. An empty cell is a pair that the kit does not aim at.';
+  'A tick says that the operation came just before the fault or during it. An empty cell is a pair that the kit does not aim at.';
 
 /** A row for each fault, and a column for each operation. */
 export function pairTable(
@@ -37,7 +39,7 @@ export function pairTable(
   const columns = [...new Set(possible.map(({ operation }) => operation))];
   const cell = (pair: ListedPair | undefined): string => {
     if (pair === undefined) return '';
-    return tried.includes(pair) ? 'tried' : 'not tried';
+    return tried.includes(pair) ? '✓' : 'not tried';
   };
   const rows = [...grouped(possible, ({ fault }) => fault)].map(([fault, own]) => [
     fault,

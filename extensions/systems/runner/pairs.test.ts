@@ -25,7 +25,9 @@ test('the first screen, the page and the JSON have the same pairs', { tags: 'lon
   const totals = whole.result.totals && { ...whole.result.totals, pairs: ['procedure/power', 'write/crash'] };
   const record = { ...whole, result: { ...whole.result, ...(totals && { totals }) } };
   const report = caseReport(reporting, record, { out: 'out', complete: true });
-  expect(terminalText(report, { columns: 80 })).toContain('Tried 1 of 3 pairs of an operation and a fault.');
+  expect(terminalText(report, { columns: 80 })).toContain(
+    'Tried 1 of 3 pairs of an operation and a fault, such as a write with a crash.',
+  );
   expect(caseJson(report).recorded?.totals.pairs).toEqual(['write/crash']);
   expect(report.notTried).toContain('a crash, together with a read, or the setup (see --runs)');
   expect(casePage(report)).toContain('not tried</td>');
