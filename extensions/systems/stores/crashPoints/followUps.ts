@@ -52,7 +52,8 @@ function cutsIn({ before, operations }: DiskModel['recording']): readonly Operat
     if (operation.kind !== 'write' && operation.kind !== 'resize') return false;
     const { inode } = operation;
     const size = sizes.get(inode) ?? before.get(inode)?.size ?? 0;
-    const next = operation.kind === 'resize' ? operation.size : Math.max(size, operation.offset + operation.data.length);
+    const next =
+      operation.kind === 'resize' ? operation.size : Math.max(size, operation.offset + operation.data.length);
     sizes.set(inode, next);
     return 0 < next && next < size;
   });
