@@ -2,7 +2,7 @@
 import type * as fc from 'fast-check';
 import type { Failure, Finding, Repetition } from '../finding.ts';
 import type { EndMs } from '../pacing/timeLimit.ts';
-import type { Evidence, Purpose, RunSummary, Totals } from './summary.ts';
+import type { Evidence, Purpose, RunSummary } from './summary.ts';
 
 /** Why a target has failed, where it can tell. */
 export interface FailureCause {
@@ -174,7 +174,7 @@ export interface CaseTarget<Case, Run, F extends CaseFailure = CaseFailure> {
   /** Whether a case always runs alike, so that shrinking may try a candidate in each lane and ignore the later ones. */
   readonly isSimulated?: boolean | undefined;
   /** Whether the generated cases beyond their usual number should end, where the user has set no limit. */
-  hasHadEnough?(soFar: { readonly totals?: Totals | undefined }): boolean;
+  hasHadEnough?(): boolean;
   /** How long a case has taken so far on a fresh target, its opening included. The time for findings follows from that. */
   rerunMs?(): number;
   /**

@@ -55,7 +55,7 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
   const placeOf = numbering(context);
   const lanes = Math.min(...[target, options.baseline ?? target].map((each) => each.lanes ?? 1));
   const share = new SpentShare(shard === undefined && runs > 0 ? (options.generatedShare ?? 0) : 0, lanes);
-  const isWanted = (): boolean => share.leftMs > 0 && !(options.isTimeUsual && target.hasHadEnough?.(context.result));
+  const isWanted = (): boolean => share.leftMs > 0 && !(options.isTimeUsual && target.hasHadEnough?.());
   const goesOn = (): boolean => isWanted() && !hasViolation(context.result) && !isOver(context.budget.extraEndMs);
   return {
     fixedParts: () => new FixedCases(context, placeOf).parts(),

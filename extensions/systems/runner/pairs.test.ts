@@ -44,21 +44,21 @@ test('every operation and fault of a pair has words', () => {
   }
 });
 
-test('further random scenarios on a library end once all pairs have met', { tags: 'long' }, async () => {
+test('a library gets no further random scenarios than those that bring all pairs', { tags: 'long' }, async () => {
   const searched = (members: object) =>
     inFakeTime(async () => {
       const open = () => {
         const store = forgetting(() => false);
         return { ...store, write: (id: string) => pause(200).then(() => store.write(id)), ...members };
       };
-      const target = await SystemTarget.open(open, { length: 8 });
+      const target = await SystemTarget.open(open, { length: 12 });
       // This stands for the search of crash states, of whose time the random scenarios would get a share.
-      const stored = [{ system: 'replicated', steps: [wait(30_000)] }];
-      const options = { ...target.defaults, runs: 1, seed: 1, skipsGoals: true, stored };
+      const stored = [{ system: 'replicated', steps: [wait(60_000)] }];
+      const options = { ...target.defaults, seed: 1, skipsGoals: true, stored };
       const { runs, totals } = await searchCases(target, options).finally(() => target.close());
-      return { runs, untried: target.pairs.filter(({ id }) => !totals?.pairs?.includes(id)) };
+      return { further: runs - options.runs, untried: target.pairs.filter(({ id }) => !totals?.pairs?.includes(id)) };
     });
   const [library, server] = [await searched({ addProof: async () => {} }), await searched({})];
-  expect(library.untried).toEqual([]);
-  expect(library.runs).toBeLessThan(server.runs);
+  expect(library).toEqual({ further: 0, untried: [] });
+  expect(server.further).toBeGreaterThan(0);
 });

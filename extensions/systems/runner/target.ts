@@ -5,7 +5,7 @@
  */
 
 import { TargetError } from '../../../adapters/adapter.ts';
-import { type CaseLimits, type CaseResult, type RunSummary, SpentShare } from '../../../engine/search/index.ts';
+import { type CaseLimits, type RunSummary, SpentShare } from '../../../engine/search/index.ts';
 import type { OpenCaseTarget } from '../../../reports/cases/kind.ts';
 import { durations } from '../../host/durations.ts';
 import { InvalidDriver } from '../drivers/validate.ts';
@@ -158,11 +158,11 @@ export class SystemTarget extends PlannedTarget implements OpenCaseTarget<System
   }
 
   /**
-   * A library has one node, and so no roles or elections that further scenarios could vary. Most of its run goes to
-   * the search of crash states, and a share of that time would only repeat the few pairs.
+   * The usual number of random scenarios gives each pair its turn, and a library has no roles or elections that further
+   * ones could vary. Most of its run goes to the search of crash states, and a share of that time would only repeat them.
    */
-  hasHadEnough({ totals }: Pick<CaseResult, 'totals'>): boolean {
-    return this.isLibrary === true && this.pairs.every(({ id }) => totals?.pairs?.includes(id));
+  hasHadEnough(): boolean {
+    return this.isLibrary === true;
   }
 
   rerunMs(): number {
