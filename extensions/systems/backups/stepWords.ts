@@ -48,6 +48,7 @@ export const faultTitles = {
   dying: 'a database that dies during the dump',
   'unreadable-folder': 'an unreadable folder',
   'linked-source': 'a source that is a symbolic link',
+  uploading: 'files that are uploaded during the run',
   'short-pages': 'short pages of listings',
   neighbour: 'a neighbour in the same store',
   'full-tmp': 'a full disk for temporary files',
