@@ -62,3 +62,17 @@ test('a library gets no further random scenarios than those that bring all pairs
   expect(library).toEqual({ further: 0, untried: [] });
   expect(server.further).toBeGreaterThan(0);
 });
+
+test('the last random scenario on a library is only as long as its new pairs need', { tags: 'long' }, async () => {
+  const open = () => ({ ...forgetting(() => false), addProof: async () => {}, runSecondProcess: async () => {} });
+  const target = await SystemTarget.open(open);
+  await target.close();
+  const { arbitrary } = target;
+  const saved = [1, 2, 3, 4, 5, 6].map((seed) => {
+    const last = arbitrary.usualRuns(seed) - 1;
+    expect(target.generated(seed, last - 1)).toEqual(arbitrary.nthOfRun(seed, last - 1));
+    return arbitrary.nthOfRun(seed, last).steps.length - target.generated(seed, last).steps.length;
+  });
+  expect(Math.min(...saved)).toBeGreaterThanOrEqual(0);
+  expect(Math.max(...saved)).toBeGreaterThan(0);
+});

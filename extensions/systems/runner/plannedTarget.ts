@@ -197,7 +197,8 @@ export abstract class PlannedTarget {
   }
 
   generated(seed: number, nth: number): SystemScenario {
-    return this.arbitrary.nthOfRun(seed, nth);
+    // A library has so few pairs that most of its last scenario would repeat them.
+    return this.isLibrary ? this.arbitrary.nthOfBriefRun(seed, nth) : this.arbitrary.nthOfRun(seed, nth);
   }
 
   /** Whether a scenario is of this target's kind. */

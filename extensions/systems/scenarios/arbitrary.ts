@@ -20,6 +20,9 @@ const LAST_STEPS = 5;
 /** So many scenarios of a run are steered. They hold nearly all pairs, and a shard draws those of the others too. */
 const STEERED_SCENARIOS = 12;
 
+/** The shares of the usual length at which a scenario may already bring all that is new in it. */
+const SHORTER = [1 / 3, 2 / 3];
+
 interface SteeredScenario {
   readonly scenario: SystemScenario;
   readonly hasNewPair: boolean;
@@ -60,6 +63,22 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
     return nth < STEERED_SCENARIOS ? this.#steeredAt(seed, nth).scenario : this.#draw(chanceFor(seed, 'cases', nth));
   }
 
+  /**
+   * The same, but the last of the usual ones is only as long as its new pairs need. Often just one is left for it, and
+   * its other steps would repeat what has been tried.
+   */
+  nthOfBriefRun(seed: number, nth: number): SystemScenario {
+    if (nth >= STEERED_SCENARIOS || nth + 1 !== this.usualRuns(seed)) return this.nthOfRun(seed, nth);
+    const drawnWith = (length: number) => {
+      const steering = new Steering();
+      for (let earlier = 0; earlier < nth; earlier += 1) this.#draw(chanceFor(seed, 'cases', earlier), steering);
+      return { scenario: this.#draw(chanceFor(seed, 'cases', nth), steering, length), pairs: steering.size };
+    };
+    const whole = drawnWith(this.#length);
+    const shorter = SHORTER.map((share) => drawnWith(Math.ceil(share * this.#length)));
+    return (shorter.find(({ pairs }) => pairs >= whole.pairs) ?? whole).scenario;
+  }
+
   /** It depends on all earlier ones, so those are drawn first. */
   #steeredAt(seed: number, nth: number): SteeredScenario {
     if (this.#steered?.seed !== seed) this.#steered = { seed, steering: new Steering(), drawn: [] };
@@ -73,14 +92,14 @@ export class SystemScenarios extends fc.Arbitrary<SystemScenario> {
     }
   }
 
-  #draw(random: fc.Random, steering?: Steering): SystemScenario {
+  #draw(random: fc.Random, steering?: Steering, length = this.#length): SystemScenario {
     const all = this.#repertoires;
     const repertoire = all[random.nextInt(0, all.length - 1)] ?? all[0];
     const { nodes } = repertoire;
     return {
       system: this.kind.name,
       ...(nodes !== undefined && { nodes }),
-      steps: drawSchedule(repertoire, this.#length, random, steering),
+      steps: drawSchedule(repertoire, length, random, steering),
       ...(this.#isSimulated && { seed: random.nextInt(0, LARGEST_SEED) }),
     };
   }
