@@ -91,10 +91,8 @@ test('the fixed scenarios alone have none of those pairs, and the report says so
   const seen = new Set<string>();
   const { totals, notTried } = await run(() => storeWith(() => false, seen), { runs: 0 });
   expect([...seen]).toEqual([]);
-  for (const pair of ['compaction/crash', 'setup/crash']) {
-    expect(totals?.pairs).not.toContain(pair);
-    expect(notTried?.join()).toContain(pair);
-  }
+  for (const pair of ['compaction/crash', 'setup/crash']) expect(totals?.pairs).not.toContain(pair);
+  expect(notTried).toContainEqual(expect.stringMatching(/^a crash, together with a compaction, .*the setup/));
 });
 
 test('a loss without any fault ends the search before any fault, unless the user has set a number of runs', async () => {
