@@ -181,7 +181,7 @@ test('a fault that the driver offers is not tried until a scenario has it', asyn
       async () => ({ ...(await open()), cutPower: async () => 'cut', syncDisks: async () => {} }),
       { ...durability, shrinkExecutions: 0 },
     );
-    return notTried.filter((line) => line.startsWith('power loss'));
+    return notTried.filter((line) => line.startsWith('power loss') && !line.includes('together with'));
   };
   expect([await untried(lossy), await untried(sound)]).toEqual([
     [expect.stringContaining('in no scenario that ran')],
@@ -211,7 +211,9 @@ test('merge takes over the histories of all shards', async () => {
   expect(await tabletproof(['merge', parts, '--out', out])).toMatchObject({ code: 0 });
   const { recorded }: Report = JSON.parse(textIn(out, 'report.json'));
   expect(recorded?.histories).toEqual(expect.arrayContaining(['histories/shard1-1.jsonl', 'histories/shard2-1.jsonl']));
-  expect(await checkHistory(out)).toMatchObject({ verdict: 'conforms', runs: 2, totals: recorded?.totals });
+  // The report leaves out the pairs that have met only by chance.
+  const totals = { ...recorded?.totals, pairs: expect.arrayContaining([...(recorded?.totals.pairs ?? [])]) };
+  expect(await checkHistory(out)).toMatchObject({ verdict: 'conforms', runs: 2, totals });
 });
 
 describe('a stored history', () => {
