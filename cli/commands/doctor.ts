@@ -4,9 +4,9 @@ import type { Check, Finding } from '../../adapters/check.ts';
 import type { TargetChoices } from '../../reports/cases/kind.ts';
 import { alignedTable } from '../../reports/formats/alignedTable.ts';
 import { withNemesis } from '../cases/nemesis.ts';
-import { withSession } from '../cases/session.ts';
+import { type Session, withSession } from '../cases/session.ts';
 import { withSimulate } from '../cases/simulate.ts';
-import { type CaseTargetEntry, caseTargetFor, nameAfterScheme } from '../cases/targets.ts';
+import { caseTargetFor, nameAfterScheme } from '../cases/targets.ts';
 import { withConfiguredTarget } from '../certifying/configuredTarget.ts';
 import { type Context, print } from '../context.ts';
 import { capabilityChecks } from '../doctor/checks.ts';
@@ -30,9 +30,15 @@ export function defineDoctor(command: Command, context: Context): void {
   withFormat(withProfile(command)).action(async (options: DoctorOptions) => {
     const isProfileGiven = command.getOptionValueSource('profile') !== 'default';
     const entry = caseTargetFor(options.target);
-    const lines = await (entry ? examineCases(entry, options, context) : examine(options, isProfileGiven, context));
-    print(context, options.format, { checks: lines }, () => checksText(lines));
-    context.exitWith(codeOf(lines));
+    const conclude = (lines: readonly Line[]): void => {
+      print(context, options.format, { checks: lines }, () => checksText(lines));
+      context.exitWith(codeOf(lines));
+    };
+    if (entry === undefined) return conclude(await examine(options, isProfileGiven, context));
+    // After an interrupt the process ends with the session, so the table is printed within it.
+    await withSession((await entry.load()).kind, (session) =>
+      examineCases(session, nameAfterScheme(options.target, entry), options, context).then(conclude),
+    );
   });
 }
 
@@ -65,21 +71,17 @@ async function examine(options: DoctorOptions, isProfileGiven: boolean, context:
 
 /** A target with its own kind of case brings its own checks. */
 async function examineCases(
-  entry: CaseTargetEntry,
+  { open, signal }: Session,
+  name: string,
   { target, nemesis, simulate }: DoctorOptions,
   context: Context,
 ): Promise<readonly Line[]> {
   try {
-    return await withSession((await entry.load()).kind, async ({ open, signal }): Promise<readonly Line[]> => {
-      const { checks = [], properties } = await open(nameAfterScheme(target, entry), {
-        purpose: 'doctor',
-        nemesis,
-        simulate,
-      });
-      const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
-      const lines = await untilInterrupt(signal, runAll(checks, context), () => []);
-      return [{ check: CONNECTION, level: 'ok', found }, ...lines];
-    });
+    const { checks = [], properties } = await open(name, { purpose: 'doctor', nemesis, simulate });
+    const found = `${target}, checked for ${properties.map(({ id }) => id).join(', ')}`;
+    const done: Line[] = [];
+    const lines = await untilInterrupt(signal, runAll(checks, context, done), () => [...done, INTERRUPTED]);
+    return [{ check: CONNECTION, level: 'ok', found }, ...lines];
   } catch (error) {
     if (!(error instanceof TargetError)) throw error;
     return [{ check: CONNECTION, level: 'failure', found: error.message }];
@@ -87,9 +89,10 @@ async function examineCases(
 }
 
 const CONNECTION = 'connection';
+const INTERRUPTED: Line = { check: 'not tried', level: 'warning', found: 'the rest, since the run was interrupted' };
 
-async function runAll(checks: readonly Check[], { stderr }: Context): Promise<readonly Line[]> {
-  const lines: Line[] = [];
+/** @param lines gets each line as soon as it is known. */
+async function runAll(checks: readonly Check[], { stderr }: Context, lines: Line[] = []): Promise<readonly Line[]> {
   for (const [nth, { name, needs, run }] of checks.entries()) {
     if (isFailed(lines, needs)) continue;
     const finding = await announced(stderr, `trying ${nth + 1}/${checks.length}: ${name}`, () => findingOf(run));

@@ -17,6 +17,7 @@ import { casePage } from '../../reports/testing/rendered.ts';
 import { version } from '../../reports/version.ts';
 import { run } from '../program.ts';
 import { replayOn } from '../replayOn.ts';
+import { builtProgram } from '../testing/builtProgram.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'system-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -146,6 +147,19 @@ test('an unhandled error gives unknown, and a stray timer does not keep the kit 
 
 test('doctor says what to add', { tags: 'long' }, async () => {
   expect(await cli('doctor', '--target', sound)).toEqual(saying(0, 'add freeze to the driver'));
+});
+
+test('doctor shows what it has learnt when it is interrupted', { tags: 'long' }, () => {
+  const interrupting = file(
+    'interrupting.mjs',
+    `import open from './driver.mjs';
+    const stop = () => new Promise(() => process.kill(Number(process.env.KIT), 'SIGINT'));
+    export default () => ({ ...open(), stop });`,
+  );
+  const doctor = [process.execPath, builtProgram, 'doctor', '--target', `system:${interrupting}`];
+  const { status, stdout } = spawnSync('sh', ['-c', 'KIT=$$ exec "$@"', 'sh', ...doctor], { encoding: 'utf8' });
+  expect(stdout).toMatch(/^ok +without faults.*since the run was interrupted/ms);
+  expect(status).toBe(130);
 });
 
 test('generate writes valid fixtures, which are named by id and name the version', async () => {
