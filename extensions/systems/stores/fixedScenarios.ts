@@ -17,15 +17,20 @@ import { gridGoals } from './grid.ts';
 import { longOutageGoals } from './longOutages.ts';
 import { withTableRows } from './tableRows.ts';
 
+/** The first compaction has little to merge. A later one lasts long enough to meet overwrites of what it moves. */
+const CYCLES = { count: 5, writes: 128 };
+
 /**
  * Without any fault, a flaw shows soonest and plainest. A shutdown and a start of each node come next. A single node
  * also compacts beside the load, which in a cluster can take a minute and is left to random scenarios.
  */
 function ordinaryUse(driver: Store): StoreGoal {
   const compacts = driver.compact !== undefined && driver.nodes.length === 1;
-  const compaction: readonly StoreStep[] = compacts
-    ? [{ do: 'compact', ms: durations.outages.amidCompactionMs(driver.settleMs) }, write]
-    : [];
+  const cycle: readonly StoreStep[] = [
+    { do: 'compact', ms: durations.outages.amidCompactionMs(driver.settleMs) },
+    { do: 'write', count: CYCLES.writes },
+  ];
+  const compaction = compacts ? Array.from({ length: CYCLES.count }, () => cycle).flat() : [];
   return {
     properties: ['DU-1', 'WQ-6'],
     situation: situations.readBack,

@@ -106,15 +106,17 @@ test('a loss without any fault ends the search before any fault, unless the user
   expect((await run(open, { runs: 0 })).totals?.faults).not.toEqual([]);
 });
 
-test('a compaction that drops the writes beside it shows before any fault', async () => {
+test.each([1, 4])('a store that drops the writes beside its compaction %i shows that before any fault', async (nth) => {
   const open = (): Store => {
     const sound = storeWith(() => false);
     let isCompacting = false;
+    let compactions = 0;
     return {
       ...sound,
-      write: (id) => (isCompacting ? pause(20).then(() => 'ok') : sound.write(id)),
+      write: (id) => (isCompacting && compactions === nth ? pause(20).then(() => 'ok') : sound.write(id)),
       async compact() {
         isCompacting = true;
+        compactions += 1;
         await pause(400);
         isCompacting = false;
       },
