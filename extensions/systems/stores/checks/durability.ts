@@ -146,7 +146,8 @@ function unserved(data: Data, set: Dataset, { since, ms }: Waited, isFinal: bool
         gapAs('key expired early', data.gap, 'its time to live had not passed, so it went early or the read was stale'),
       ];
     const outcome = writes.length > 0 ? `a node still has that${pagingHint(copy)}` : 'a later read has that';
-    const advice = writes.length > 0 ? '' : '; if reads may lag, declare staleReads';
+    // A single node has no replica that could lag.
+    const advice = writes.length > 0 || data.hasOneNode ? '' : '; if reads may lag, declare staleReads';
     return isFinal && data.gap.copy === copy ? [gapAs('stale read', data.gap, outcome + advice)] : [];
   }
   if (writes.length === 0) return [];

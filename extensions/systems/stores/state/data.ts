@@ -139,7 +139,7 @@ export class Data implements View {
     if (header.driver.monotonicReads === true)
       for (const write of [...added, ...deletionsIn(copy, reply)]) set.markDue(write, line, reply.atMs);
     // On one of several nodes, a write that was read may still lose to an older one, or win against a newer one.
-    if (this.#hasOneNode) for (const write of added) write.applied = Math.min(write.applied, line);
+    if (this.hasOneNode) for (const write of added) write.applied = Math.min(write.applied, line);
     if (header.driver.staleReads !== true) set.orderBy(copy);
     if (!this.#looksForGap) return;
     const writes = copy.lacks();
@@ -155,7 +155,7 @@ export class Data implements View {
       this.gap = { copy: this.ids.copy(), writes: [write], line: answered, step: this.context.step };
   }
 
-  get #hasOneNode(): boolean {
+  get hasOneNode(): boolean {
     const { driver, methods } = this.context.header;
     return Array.isArray(driver.nodes) && driver.nodes.length === 1 && !methods.includes('addNode');
   }
