@@ -33,7 +33,7 @@ export interface CaseOptions<Case, Run, F extends CaseFailure = CaseFailure> {
   readonly afterViolationMs?: number | undefined;
   /** The first violation ends the search, and is shrunk only briefly. */
   readonly bail?: boolean | undefined;
-  /** After a violation no generated case begins, and a finding is shrunk for at most a minute. It suits a target that is slow. */
+  /** A violation that needs no fault ends the search, and a finding is shrunk for at most a minute. It suits a target that is slow. */
   readonly isBrief?: boolean | undefined;
   /** Ends the search as interrupted, with what it has. */
   readonly signal?: AbortSignal | undefined;

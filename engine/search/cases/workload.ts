@@ -61,21 +61,16 @@ export function caseWorkload<Case, Run, F extends CaseFailure>(
     fixedParts: () => new FixedCases(context, placeOf).parts(),
     jobs: { count: Math.ceil(runs / size), shard, lanes, goesOn },
     job(job) {
-      if (hasSeenEnough(options, context.result)) return [];
       const place = placeOf(`random scenario ${job + 1}`);
       return [[{ cases: generate(job), run: job * size + 1, place, onChecked: share.begin() }]];
     },
   };
 }
 
-type Extent = Pick<CaseOptions<never, never>, 'runs' | 'shard' | 'isBrief' | 'isTimeUsual' | 'skipsGoals'>;
+type Extent = Pick<CaseOptions<never, never>, 'runs' | 'shard' | 'isTimeUsual' | 'skipsGoals'>;
 
 function hasViolation({ findings }: CaseResult): boolean {
   return findings.some(({ status }) => status === 'violation');
-}
-
-function hasSeenEnough({ isBrief }: Extent, result: CaseResult): boolean {
-  return isBrief === true && hasViolation(result);
 }
 
 function generatedCount({ runs, shard = { index: 1, count: 1 } }: Extent): number {
@@ -87,7 +82,7 @@ export function hasCountedCases(options: Extent, result: CaseResult): boolean {
   if (result.bailed || options.skipsGoals) return false;
   if (isFirstShard(options.shard) && result.goals.some(({ isPending }) => isPending)) return true;
   const isCounted = options.isTimeUsual === true && Number.isFinite(options.runs);
-  return isCounted && result.runs < generatedCount(options) && !hasSeenEnough(options, result);
+  return isCounted && result.runs < generatedCount(options);
 }
 
 /** @param planned the id of the case in whose place this one runs; absent for a generated one. */

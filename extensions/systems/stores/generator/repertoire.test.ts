@@ -127,6 +127,24 @@ test.each([1, 4])('a store that drops the writes beside its compaction %i shows 
   expect(result.totals?.faults).toEqual([]);
 });
 
+test('a lesser finding does not keep the random scenarios from running', async () => {
+  const open = (): Store => {
+    const store = storeWith(() => false);
+    // The newest write is lost at each crash, which the first fixed scenarios show.
+    const lost = new Set<string | undefined>();
+    return {
+      ...store,
+      async start(node) {
+        await store.start(node);
+        lost.add((await store.read()).at(-1));
+      },
+      read: async () => (await store.read()).filter((id) => !lost.has(id)),
+    };
+  };
+  const result = await run(open);
+  expect([result.verdict, result.runs > 0]).toEqual(['violates', true]);
+});
+
 test('the scenario at a place of a run is the same whichever others were drawn, as in a shard', () => {
   const scenarios = () => new SystemScenarios(validated(memoryCluster()).kind, memoryCluster());
   const whole = scenarios();
