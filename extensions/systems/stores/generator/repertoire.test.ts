@@ -65,16 +65,21 @@ function storeWith(flaw: (now: Circumstances) => boolean, seen = new Set<string>
 const run = (open: () => Store, options: SystemOptions = {}) => inFakeTime(() => checkSystem(open, options));
 const violationsIn = ({ findings }: SystemResult) => findings.filter(({ status }) => status === 'violation');
 
-describe.each([1, 2, 3])('a default run with the seed %i', { tags: 'long' }, (seed) => {
+describe('a default run', { tags: 'long' }, () => {
   test.each<[string, (now: Circumstances) => boolean, readonly string[]]>([
     ['a start on a disk that is still full', ({ isFull }) => isFull, ['disk-full']],
     ['a crash amid a compaction', ({ isCompacting }) => isCompacting, ['compact']],
     ['a restart before the first write', ({ hasWrites }) => !hasWrites, ['restart-new']],
   ])('finds what needs %s, and shrinks it', async (_, flaw, needed) => {
-    const [finding] = violationsIn(await run(() => storeWith(flaw), { seed }));
-    const steps = finding?.scenario.steps.map((step) => step.do) ?? [];
-    expect(steps).toEqual(expect.arrayContaining([...needed]));
-    expect(steps.length).toBeLessThanOrEqual(6);
+    const lengths: number[] = [];
+    for (const seed of [1, 2, 3]) {
+      const [finding] = violationsIn(await run(() => storeWith(flaw), { seed }));
+      const steps = finding?.scenario.steps.map((step) => step.do) ?? [];
+      expect(steps, `seed ${seed}`).toEqual(expect.arrayContaining([...needed]));
+      lengths.push(steps.length);
+    }
+    // A shrunk scenario that fails only on a used system gives way to the longer one, which replays.
+    expect(lengths.filter((length) => length > 4).length, lengths.join()).toBeLessThanOrEqual(1);
   });
 });
 
