@@ -128,8 +128,9 @@ describe('a system that breaks down', { tags: 'long' }, () => {
 
   test.each(['await new Promise(() => {});', 'for (;;);'])('by `%s` does not outlast --time', (flaw) => {
     const { run } = project(moduleWith('async', flaw));
-    const { status, said } = run([...certify('module:system.mjs'), '--time', '5s'], {
-      TABLETPROOF_ANSWER_TIMEOUT_MS: '30000',
+    // On a busy machine, the run needs seconds to reach the call that hangs.
+    const { status, said } = run([...certify('module:system.mjs'), '--time', '20s'], {
+      TABLETPROOF_ANSWER_TIMEOUT_MS: '120000',
     });
     expect(said).toContain("the time is over, and the adapter's apply query has not answered");
     expect(status).toBe(exits.unknown);

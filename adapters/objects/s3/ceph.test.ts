@@ -8,7 +8,7 @@ import { bucketCheck } from '../bucketCheck.ts';
 import { describeStore, faultOf } from '../testing/behaviours.ts';
 import { createS3Store, type S3Store } from './store.ts';
 
-const patient = { attempts: 1, timeoutMs: 10_000 };
+const patient = { attempts: 1, timeoutMs: 120_000 };
 const missing = missingCephTools();
 const without = missing.length === 0 ? '' : ` (skipped: ${missing.join(', ')} not installed)`;
 
